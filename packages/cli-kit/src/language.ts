@@ -4,6 +4,7 @@ import { cli as en } from '@perennial/messages/en/cli/index';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { defineMessages, type Locale, type Translate } from '@perennial/messages/translate';
 import { cli as zhCN } from '@perennial/messages/zh-CN/cli/index';
+import { localName } from '@perennial/messages/format/name';
 
 type Reader = { locale: Locale; timeZone: () => string };
 
@@ -33,7 +34,7 @@ export const named = (group: LabelGroup, id: string | undefined = ''): string =>
 
 /** Picks from a text that users entered in both languages, either of which may be missing. */
 export const inLanguage = (english: string | undefined, chinese: string | undefined): string =>
-  (locale() === 'en' ? english || chinese : chinese || english) ?? '';
+  localName({ name: english, nameZh: chinese }, locale()) ?? '';
 
 export const bilingual = (text: { en: string; zh: string } | undefined): string =>
   inLanguage(text?.en, text?.zh);

@@ -2,6 +2,7 @@ import { settings } from '@perennial/cli-kit/env';
 import { secretsFrom } from '@perennial/cli-kit/secrets';
 import { openBrowser } from './browser.ts';
 import { run } from './run.ts';
+import { systemTimeZone } from '@perennial/messages/format/zone';
 
 const stop = new AbortController();
 process.once('SIGINT', () => stop.abort());
@@ -34,7 +35,7 @@ process.exitCode = await run(process.argv.slice(2), {
   cwd: process.cwd(),
   // The first use of Intl loads its data, which takes as long as the rest of `--help`.
   get timeZone() {
-    timeZone ??= Intl.DateTimeFormat().resolvedOptions().timeZone;
+    timeZone ??= systemTimeZone();
     return timeZone;
   },
   now: Date.now,

@@ -6,13 +6,11 @@ import { label } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
-import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 import { briefMessage, summaryText, titleIn } from './summary/read.ts';
-
-/** Times are printed with their offset, so they are unambiguous in other zones too. */
-const timeZone = 'Asia/Shanghai';
+import { formatInstant } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const notified = [
   'requested',
@@ -46,7 +44,7 @@ const headline = (event: ApprovalEvent, record: ApprovalRecord, locale: Locale):
   if (isConfirmable(record) && event.kind === 'approved') return t('approval.confirmed');
 
   const [kind, review] = [notified.find((one) => one === event.kind), reviewOf(record)];
-  const due = review ? formatInstant(review.reviewDueAt, timeZone) : '';
+  const due = review ? formatInstant(review.reviewDueAt, defaultTimeZone) : '';
   // A ticket or a run withdraws its approval in the name of the person who ended it, with a sentence of ours.
   const reason = event.reason && kind === 'expired' ? storedIn(locale, event.reason) : event.reason;
   return lines(

@@ -3,10 +3,10 @@
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
-import { formatDuration } from './duration.ts';
-import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { formatInstant } from '@perennial/messages/format/time';
 
 type Facts = { notice: ChangeNotice; timeZone: string };
 

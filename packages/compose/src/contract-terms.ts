@@ -3,10 +3,10 @@ import { availabilityClock } from '@perennial/domain/availability/rules';
 import type { Contract, OtherClause } from '@perennial/domain/contract/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { labelOrId } from '@perennial/messages/labels';
-import { amountText } from '@perennial/messages/money';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
-import { formatDuration } from './duration.ts';
+import { amountText } from '@perennial/messages/format/money';
+import { formatDuration } from '@perennial/messages/format/duration';
 
 /** As stored, or as the API returns them. */
 export type Amount = { fixed?: number; milliPct?: number; period?: string };

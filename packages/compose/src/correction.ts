@@ -6,9 +6,9 @@ import {
 } from '@perennial/domain/correction/rules';
 import { correctionMessages } from '@perennial/messages/correction';
 import { label } from '@perennial/messages/labels';
-import { amountText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';
 import { periodText } from './period.ts';
+import { amountText } from '@perennial/messages/format/money';
 
 export const differenceLines = (
   differences: readonly Difference[],

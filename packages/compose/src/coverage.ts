@@ -5,7 +5,7 @@ import { type Coverage, type Covered, isConclusive } from '@perennial/domain/cov
 import type { MetricUnit } from '@perennial/domain/metrics/rules';
 import { coverageMessages } from '@perennial/messages/coverage';
 import type { Locale } from '@perennial/messages/translate';
-import { formatDuration } from './duration.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
 
 export const coverageText = (coverage: Coverage | undefined, locale: Locale): string => {
   const t = coverageMessages(locale);

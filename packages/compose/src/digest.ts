@@ -5,8 +5,8 @@ import type { PrintedCheckpoint } from '@perennial/domain/audit/printed-checkpoi
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { missingSigners } from './approval.ts';
-import { formatDuration } from './duration.ts';
-import { formatInstant } from './format.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { formatInstant } from '@perennial/messages/format/time';
 
 export type DigestFacts = {
   /** The reader's day, and instants in the reader's zone. */

@@ -5,8 +5,8 @@ import type { VendorContact } from '@perennial/domain/vendor/rules';
 import { confirmationMessages } from '@perennial/messages/confirmation';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
-import { formatInstant } from './format.ts';
 import type { NoticeText } from './notice.ts';
+import { formatInstant } from '@perennial/messages/format/time';
 
 /** `expiresAt`: epoch ms; shown in the reader's `timeZone`. */
 export type LinkFacts = {

@@ -8,7 +8,7 @@ import { manualStepMessages } from '@perennial/messages/manual-step';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
-import { timeText } from './summary/words.ts';
+import { timeText } from '@perennial/messages/format/time';
 
 const taskEvents = [
   'task-opened',

@@ -8,10 +8,10 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
-import { formatDuration } from './duration.ts';
-import { formatDeadline, formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import { conflictText, correctionText } from './ticket-context.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { formatInstant, formatDeadline } from '@perennial/messages/format/time';
 
 export type NoticeText = { subject: string; text: string };
 

@@ -2,9 +2,9 @@
 import type { Opening } from '@perennial/domain/opening/rules';
 import { yearMessages } from '@perennial/messages/contract-year';
 import { label } from '@perennial/messages/labels';
-import { amountText } from '@perennial/messages/money';
 import { openingMessages } from '@perennial/messages/opening';
 import type { Locale } from '@perennial/messages/translate';
+import { amountText } from '@perennial/messages/format/money';
 
 type Fact = [label: string, text: string];
 

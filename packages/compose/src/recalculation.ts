@@ -1,7 +1,7 @@
 import type { RecalculationLine } from '@perennial/domain/recalculation/schema';
-import { moneyText } from '@perennial/messages/money';
 import { recalculationMessages } from '@perennial/messages/recalculation';
 import type { Locale } from '@perennial/messages/translate';
+import { signedAmountText } from '@perennial/messages/format/money';
 
 type Listed = { currency: string; lines: readonly RecalculationLine[]; signedAt?: unknown };
 
@@ -11,8 +11,8 @@ export const recalculationLines = ({ currency, lines, signedAt }: Listed, locale
     const line = t(kind, {
       subject,
       period,
-      before: moneyText(before, currency, locale),
-      after: moneyText(after, currency, locale),
+      before: signedAmountText(before, currency, locale),
+      after: signedAmountText(after, currency, locale),
     });
     return needsSignature && signedAt === undefined ? t('waiting', { line }) : line;
   });

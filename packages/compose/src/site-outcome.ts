@@ -14,10 +14,10 @@ import { mailMessages } from '@perennial/messages/mail';
 import { english, textsOf } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Locale } from '@perennial/messages/translate';
-import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 import { hasFindings, notableHolds } from './site-warnings.ts';
+import { formatInstant } from '@perennial/messages/format/time';
 
 type Outcome = 'done' | 'rolled-back' | 'failed' | 'postponed' | 'offline' | 'writers-held' | 'kept';
 type Reader = { locale: Locale; timeZone: string };

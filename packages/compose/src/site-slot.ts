@@ -3,9 +3,9 @@
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
-import { formatDeadline } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
+import { formatDeadline } from '@perennial/messages/format/time';
 
 type Slot = { cause: 'postponed' | 'retried'; startsAt?: number; downtimeMs?: number };
 

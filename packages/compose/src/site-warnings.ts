@@ -4,8 +4,8 @@ import { dataCheck, hasReports, type SiteUpgrade, type StepRun } from '@perennia
 import type { Writer, WriterHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import { holdText } from '@perennial/domain/upgrade/writer-hold/text';
 import type { Locale } from '@perennial/messages/translate';
-import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
+import { formatInstant } from '@perennial/messages/format/time';
 
 const spared: Writer['why'][] = ['ownAccount', 'application', 'excluded'];
 

@@ -9,10 +9,10 @@ import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import { staffMailMessages } from '@perennial/messages/staff-mail';
 import type { Locale } from '@perennial/messages/translate';
-import { formatDuration } from './duration.ts';
-import { formatDeadline } from './format.ts';
 import { lines, paragraphs } from './lines.ts';
 import { actorName, eventText, type NameOf, type NoticeText } from './notice.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { formatDeadline } from '@perennial/messages/format/time';
 
 export type StaffView = {
   ticket: TicketRecord;

@@ -7,10 +7,10 @@ import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
-import { formatDeadline } from './format.ts';
 import { lines, paragraphs } from './lines.ts';
 import { eventDetails, eventText, type NameOf, type NoticeText } from './notice.ts';
 import { linkOffer, placeName } from './ticket-context.ts';
+import { formatDeadline } from '@perennial/messages/format/time';
 
 type LetterView = {
   ticket: TicketRecord;

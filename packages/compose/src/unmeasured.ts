@@ -8,6 +8,7 @@ import { openingMessages } from '@perennial/messages/opening';
 import type { Locale } from '@perennial/messages/translate';
 import { coverageText, ticketFigureText, withCoverage } from './coverage.ts';
 import { entryFacts } from './opening.ts';
+import { minuteText } from '@perennial/messages/format/time';
 
 /** Replaces a sentence such as "No incidents were reported". Undefined if that sentence is true. */
 export const noneText = (unmeasured: Unmeasured | undefined, locale: Locale): string | undefined => {
@@ -49,13 +50,7 @@ export const unlistedLines = (
   const t = openingMessages(locale);
   const { imported, importedCount, used, delivered } = unmeasured;
   const listed = new Set(workDone?.items.flatMap((item) => ('ticket' in item ? item.ticket : [])));
-  // Swedish writes `2026-01-05 09:00`. The calendar library would slow down the start of the CLI, which imports this file.
-  const time = (at: number): string =>
-    new Date(at).toLocaleString('sv-SE', {
-      timeZone: contract.timeZone,
-      dateStyle: 'short',
-      timeStyle: 'short',
-    });
+  const time = (at: number): string => minuteText(at, contract.timeZone);
   const incidents = imported
     .filter(({ no }) => !listed.has(no))
     .map(({ no, level, module, openedAt, closedAt }) => {

@@ -22,12 +22,13 @@ import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { stepName } from '@perennial/messages/upgrade-step';
-import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 import { runSubject } from './run-subject.ts';
 import { finalLossOf } from './site-outcome.ts';
 import { hasFindings, holdParagraph, notableHolds, warnedSteps } from './site-warnings.ts';
+import { formatInstant } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const runCodes = {
   'blocked': 'run.blocked',
@@ -112,7 +113,7 @@ export const upgradeText = (
     // The event's own phase comes first, because the record may have moved on.
     phase: labelOrId(locale, 'upgradePhase', textOf(data.phase) || phase),
     wave: textOf(data.name),
-    at: formatInstant(at, 'Asia/Shanghai'),
+    at: formatInstant(at, defaultTimeZone),
   };
   const t = mailMessages(locale);
   const sentence =
@@ -150,7 +151,7 @@ const copyAlert = ({ kind }: SiteEvent, { site, rollback }: SiteUpgrade, locale:
     t(kind === 'blocked' ? 'site.copyFailed' : 'site.copyLate', { site }),
     restoresAt === undefined
       ? t('site.copyWaits')
-      : t('site.copyRestores', { at: formatInstant(restoresAt, 'Asia/Shanghai') }),
+      : t('site.copyRestores', { at: formatInstant(restoresAt, defaultTimeZone) }),
   );
 };
 
@@ -189,7 +190,7 @@ const resultDetails = (
     isBackOnOldVersion(record) && t('site.version', { version: from }),
     ...[...(loss ? lossLines(loss) : []), ...caveats].map((text) => `- ${findingIn(locale, text)}`),
     warned.size > 0 && t('site.warnedChecks', { names: [...warned].join(t('format.listComma')) }),
-    ...notableHolds(record).map((hold) => holdParagraph(hold, locale, 'Asia/Shanghai')),
+    ...notableHolds(record).map((hold) => holdParagraph(hold, locale, defaultTimeZone)),
   );
 };
 

@@ -1,7 +1,8 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { present } from './response.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
-export const chinaTime = isoIn('Asia/Shanghai');
+export const chinaTime = isoIn(defaultTimeZone);
 
 /** `present` with the offset +08:00, for records that have no time zone of their own. */
 export const toResponse: typeof present = (schema, record) => present(schema, record, chinaTime);

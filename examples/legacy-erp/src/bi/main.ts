@@ -5,17 +5,17 @@
 import { runProbe } from '@perennial/connectors/probe/run';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { dayOf } from '@perennial/domain/calendar/dates';
-import { localDate } from '@perennial/domain/contract/local-date';
 import type { QueryBatch } from '@perennial/domain/probe/batch';
 import { fillOperations } from './fill.ts';
 import { operationsOf } from './operations.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 const starting = startPostgres(['-c', 'jit=off', '-c', 'shared_buffers=32MB']);
 const stop = () => void starting.then((server) => server.stop()).finally(() => process.exit());
 for (const event of ['disconnect', 'SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(event, stop);
 
 const server = await starting;
-const today = dayOf(localDate('Asia/Shanghai', Date.now())) ?? 0;
+const today = dayOf(dateAt('Asia/Shanghai', Date.now())) ?? 0;
 const urls: Record<string, string> = {};
 for (const [i, site] of process.argv.slice(2).entries())
   urls[site] = await fillOperations(

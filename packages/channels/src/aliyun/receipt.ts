@@ -1,8 +1,8 @@
 /** The carrier's receipt for an SMS. Aliyun accepts a message before the carrier has seen it. */
-import { isoIn } from '@perennial/domain/calendar/iso';
 import { z } from 'zod';
 import type { AliyunAccount, AliyunApi } from './api.ts';
 import { dialled } from './send.ts';
+import { dayAt } from '@perennial/domain/time/china';
 
 export type SentSms = { to: string; bizId: string; at: number };
 export type SmsReceipt = { state: 'pending' | 'delivered' | 'failed'; code: string };
@@ -22,7 +22,7 @@ export const smsReceipt = async (
   const parameters = {
     PhoneNumber: dialled(to),
     BizId: bizId,
-    SendDate: isoIn('Asia/Shanghai')(at).slice(0, 10).replaceAll('-', ''),
+    SendDate: dayAt(at).replaceAll('-', ''),
     PageSize: '1',
     CurrentPage: '1',
   };

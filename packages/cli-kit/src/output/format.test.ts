@@ -1,19 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatDuration, formatMoney, formatTime } from './format.ts';
-
-test.each([
-  [0, '0m 00s'],
-  [999, '0m 00s'],
-  [-999, '0m 00s'],
-  [61_000, '1m 01s'],
-  [-90_500, '-1m 30s'],
-  [3_599_999, '59m 59s'],
-  [3_600_000, '1h 00m'],
-  [86_399_999, '23h 59m'],
-  [97_200_000, '1d 03h'],
-])('%i ms is shown as %s', (ms, text) => {
-  expect(formatDuration(ms)).toBe(text);
-});
+import { formatMoney, formatTime } from './format.ts';
 
 test('an instant is shown in the given zone, and anything else as it came', () => {
   expect(formatTime('2026-01-05T01:00:00.000Z', 'Asia/Shanghai')).toBe('2026-01-05 09:00:00');
@@ -23,7 +9,7 @@ test('an instant is shown in the given zone, and anything else as it came', () =
 });
 
 test.each([
-  [120_000_000, 'CNY', 'CNY 1,200,000.00'],
+  [120_000_000, 'CNY', '¥1,200,000.00'],
   [5, 'EUR', 'EUR 0.05'],
   [0, 'USD', 'USD 0.00'],
   [1500, 'JPY', 'JPY 1,500'],

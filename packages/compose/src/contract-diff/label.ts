@@ -10,6 +10,7 @@ import { label, labelOrId } from '@perennial/messages/labels';
 import { setupMessages } from '@perennial/messages/setup';
 import type { Locale } from '@perennial/messages/translate';
 import { type CreditTrigger, triggerText } from '../contract-terms.ts';
+import { localName } from '@perennial/messages/format/name';
 
 export type Names = {
   locale: Locale;
@@ -139,7 +140,7 @@ const segmentName = (
   const more = among(moreClauses);
   if (more) return contractTermsMessages(locale)(more);
   const term = top === 'feeAdjustment' && feeTerms.find(({ id }) => id === key);
-  if (term) return (locale === 'en' ? (term.name ?? term.nameZh) : (term.nameZh ?? term.name)) ?? key;
+  if (term) return localName(term, locale) ?? key;
   const clause = among(clauses);
   if (clause) return setupMessages(locale)(`clause.${clause}`);
   if (top === 'counterparts') return nameOf('modules', key, locale) ?? key;

@@ -3,14 +3,15 @@
 import { serviceTerms } from '@perennial/domain/contract/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
-import { amountText } from '@perennial/messages/money';
 import { setupMessages } from '@perennial/messages/setup';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
-import { formatDuration } from '../duration.ts';
 import { clauseText } from './clause-text.ts';
 import { creditNotationText } from './credit-text.ts';
 import { clauseLabel, type Names, recipientName } from './label.ts';
+import { amountText } from '@perennial/messages/format/money';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { localName } from '@perennial/messages/format/name';
 
 type FieldChange = { path: string; old?: unknown; new?: unknown };
 export type DiffContext = Names & { currency: string; oldCurrency?: string; withDetails?: boolean };
@@ -71,7 +72,7 @@ const calendarText = ({ locale, calendars = [] }: Names, text: string): string =
   const c = contractTermsMessages(locale);
   const [id = text, version] = text.split(' version ');
   const calendar = calendars.find((one) => one.id === id);
-  const name = (locale === 'zh-CN' && calendar?.nameZh) || calendar?.name || id;
+  const name = (calendar && localName(calendar, locale)) || id;
   return version ? c('diff.calendarVersion', { name, version }) : c('diff.workCalendar', { name });
 };
 

@@ -8,13 +8,14 @@ import { lines } from '../lines.ts';
 import type { NoticeText } from '../notice.ts';
 import { periodText } from '../period.ts';
 import { highlightsOf, reportedQuarter, reportLetter } from './highlights.ts';
+import { localTitle } from '@perennial/messages/format/name';
 
 type Facts = { report: Pick<QuarterlyReport, 'contract' | 'period'> };
 
 const paramsOf = ({ report: { contract, period } }: Facts, locale: Locale) => {
-  const { id, title = id, titleZh = title } = contract;
+  const { id } = contract;
   const command = `perennial report quarterly --contract ${id} --period ${period.name}`;
-  return { title: locale === 'en' ? title : titleZh, period: period.name, command };
+  return { title: localTitle(contract, locale) ?? id, period: period.name, command };
 };
 
 type Sent = {

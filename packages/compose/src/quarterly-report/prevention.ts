@@ -6,7 +6,7 @@ import {
 import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import type { Locale } from '@perennial/messages/translate';
 import { coveredText } from '../coverage.ts';
-import { formatDuration } from '../duration.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
 
 /** Each figure's name and value. */
 export const preventionFacts = (

@@ -9,12 +9,12 @@ import type { Summary } from '@perennial/domain/signature/rules';
 import type { Titles } from '@perennial/domain/work-done/rules';
 import { contractSummaryMessages } from '@perennial/messages/contract-summary';
 import { label } from '@perennial/messages/labels';
-import { amountText } from '@perennial/messages/money';
 import { contractName } from '../contract-title.ts';
 import { periodText } from '../period.ts';
 import { highlightsOf, reportedQuarter } from '../quarterly-report/highlights.ts';
 import { noneText } from '../unmeasured.ts';
 import { unitsText } from './words.ts';
+import { amountText } from '@perennial/messages/format/money';
 
 export const overdrawSummary = ({ service, period, unit, units }: Overdraw): Summary =>
   summarize(contractSummaryMessages, (t, common, locale) => ({

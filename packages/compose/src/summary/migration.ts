@@ -15,7 +15,6 @@ import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import { runSummaryMessages } from '@perennial/messages/run-summary';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Locale } from '@perennial/messages/translate';
-import { formatDuration } from '../duration.ts';
 import { differingTotals } from '../mapping-statement.ts';
 import { exclusionReason } from '../migration-statement.ts';
 import { readerOf } from '../reconciliation/reader.ts';
@@ -27,7 +26,9 @@ import {
   limitsIn,
   replacementIn,
 } from '../reconciliation/sentences.ts';
-import { type Cost, costLines, listOf, startWithin } from './words.ts';
+import { type Cost, costLines, startWithin } from './words.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { listText } from '@perennial/messages/format/name';
 
 /** `site` is a name. */
 type Named = { no: string; site: string };
@@ -81,12 +82,12 @@ const dataLines = (
             reason: exclusionReason(locale, what.kind, reason),
           }),
         ),
-      notCarried.length > 0 && t('migration.notCarried', { list: listOf(notCarried.map(objects), locale) }),
+      notCarried.length > 0 && t('migration.notCarried', { list: listText(notCarried.map(objects), locale) }),
       !(isSheets && reconciliation) && counted('merged', rows?.merged),
       counted('existingRows', plan.existingRows?.length),
     ],
     risk: [
-      differing.length > 0 && t('migration.totalsDiffer', { list: listOf(differing, locale) }),
+      differing.length > 0 && t('migration.totalsDiffer', { list: listText(differing, locale) }),
       counted('quarantined', rows?.quarantined),
       run.risks.length > 0 && t('accepted', { count: run.risks.length }),
     ],

@@ -14,10 +14,12 @@ import { manualStepMessages } from '@perennial/messages/manual-step';
 import { runSummaryMessages } from '@perennial/messages/run-summary';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Locale } from '@perennial/messages/translate';
-import { formatDuration } from '../duration.ts';
 import { listLines } from './coverage.ts';
 import { manualLines } from './manual-steps.ts';
-import { type Cost, costLines, listOf, sitesText, timeText } from './words.ts';
+import { type Cost, costLines, sitesText } from './words.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { timeText } from '@perennial/messages/format/time';
+import { listText } from '@perennial/messages/format/name';
 
 export type UpgradeFacts = {
   no: string;
@@ -46,7 +48,7 @@ const deletionLine = ({ deletions }: UpgradeFacts, locale: Locale): string => {
     .filter((kind) => deletions?.[kind].length)
     .map((kind) => t('upgrade.deletionKind', { kind }));
   if (kinds.length > 0)
-    return t('upgrade.deletes', { kinds: listOf(kinds, locale), rows: deletions?.rehearsedRows ?? 0 });
+    return t('upgrade.deletes', { kinds: listText(kinds, locale), rows: deletions?.rehearsedRows ?? 0 });
   return t(deletions?.rehearsedRows === undefined ? 'upgrade.deletionUnknown' : 'upgrade.deletesNothing');
 };
 
@@ -71,7 +73,7 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
       title: t(`${gate}.title`, names),
       request: line(
         t(`${gate}.request`, names),
-        regulations.length > 0 && t('upgrade.regulation', { names: listOf(regulations, locale) }),
+        regulations.length > 0 && t('upgrade.regulation', { names: listText(regulations, locale) }),
       ),
       changes: [
         data,

@@ -3,25 +3,16 @@
 import type { ApprovalPolicy } from '@perennial/domain/approval/rules';
 import { dayMs, hourMs } from '@perennial/domain/calendar/dates';
 import { type Entitlement, type Metering, priceOf } from '@perennial/domain/entitlement/rules';
-import { amountText } from '@perennial/messages/money';
 import { runSummaryMessages } from '@perennial/messages/run-summary';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
-import { formatInstant } from '../format.ts';
-
-export const listOf = (items: readonly string[], locale: Locale): string =>
-  items.join(locale === 'en' ? ', ' : '、');
+import { amountText } from '@perennial/messages/format/money';
+import { listText } from '@perennial/messages/format/name';
 
 export const sitesText = (names: readonly string[], locale: Locale): string =>
   names.length <= 3
-    ? listOf(names, locale)
-    : runSummaryMessages(locale)('sites', { first: listOf(names.slice(0, 2), locale), count: names.length });
-
-/** To the minute. Chinese readers assume Beijing time, so only another offset is named for them. */
-export const timeText = (at: number, timeZone: string, locale: Locale): string => {
-  const text = formatInstant(at, timeZone).replace(/:\d\d /, ' ');
-  return locale === 'en' ? text : text.replace(' (UTC+08:00)', '');
-};
+    ? listText(names, locale)
+    : runSummaryMessages(locale)('sites', { first: listText(names.slice(0, 2), locale), count: names.length });
 
 export const startWithin = ({ validForMs }: ApprovalPolicy, locale: Locale): string =>
   validForMs === undefined

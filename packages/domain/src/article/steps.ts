@@ -1,17 +1,17 @@
 /** The steps of an article: those of its revisions, and confirming that the published one is still right. */
 import { msg } from '@perennial/messages/message';
 import { Temporal } from 'temporal-polyfill';
-import { localDate } from '../contract/local-date.ts';
 import { DomainError, invalidField } from '../errors.ts';
-import { dueDateZone } from '../record/lifecycle.ts';
 import type { Revision, Stamp } from '../revision/rules.ts';
 import { takeStep } from '../revision/steps.ts';
 import type { Article, ArticleContent } from './rules.ts';
 import type { ArticleStep } from './schema.ts';
+import { dateAt } from '../time/dates.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export type ArticleChange = { article: Article; retired?: Revision<ArticleContent> | undefined };
 
-export const todayAt = (now: number): string => localDate(dueDateZone, now);
+export const todayAt = (now: number): string => dateAt(defaultTimeZone, now);
 
 /** @throws DomainError `revision.conflict` if the article has changed since the caller read it. */
 export const requireRev = ({ no, rev }: Pick<Article, 'no' | 'rev'>, read: number): void => {

@@ -1,6 +1,7 @@
 /** A calendar's closed and special dates of one year as an iCalendar file (RFC 5545). */
 import { dateOf, dayOf } from './dates.ts';
 import type { Calendar, Named, SpecialDay } from './rules.ts';
+import { localName } from '@perennial/messages/format/name';
 
 export type IcalendarOptions = {
   year: number;
@@ -41,9 +42,6 @@ const words = {
   'zh-CN': { holiday: '休息', special: '特别营业时间', makeUp: '调休上班' },
 };
 
-const nameIn = (row: Named, locale: IcalendarOptions['locale']): string | undefined =>
-  locale === 'en' ? (row.name ?? row.nameZh) : (row.nameZh ?? row.name);
-
 const hoursOf = (day: SpecialDay): string => day.windows.map(([from, to]) => `${from}-${to}`).join(', ');
 
 const eventsOf = (calendar: Calendar, { year, locale }: IcalendarOptions): Event[] => {
@@ -57,7 +55,7 @@ const eventsOf = (calendar: Calendar, { year, locale }: IcalendarOptions): Event
     ...[...closed].map(([date, row]) => ({
       date,
       uid: uid(date, 'closed'),
-      summary: nameIn(row, locale) ?? said.holiday,
+      summary: localName(row, locale) ?? said.holiday,
       busy: false,
     })),
     // A holiday wins over special hours of its date.
@@ -66,7 +64,7 @@ const eventsOf = (calendar: Calendar, { year, locale }: IcalendarOptions): Event
       .map((day) => ({
         date: day.date,
         uid: uid(day.date, 'open'),
-        summary: `${nameIn(day, locale) ?? (day.kind === 'make-up' ? said.makeUp : said.special)} (${hoursOf(day)})`,
+        summary: `${localName(day, locale) ?? (day.kind === 'make-up' ? said.makeUp : said.special)} (${hoursOf(day)})`,
         busy: true,
       })),
   ]
@@ -77,7 +75,7 @@ const eventsOf = (calendar: Calendar, { year, locale }: IcalendarOptions): Event
 /** The file's text. Identifiers depend on calendar and date only, so that importing it again replaces what was there. */
 export const icalendarOf = (calendar: Calendar, options: IcalendarOptions): string => {
   const stamp = new Date(options.stamp).toISOString().replace(/[-:]|\.\d+/g, '');
-  const title = nameIn(calendar, options.locale) ?? calendar.id;
+  const title = localName(calendar, options.locale) ?? calendar.id;
   const lines = [
     'BEGIN:VCALENDAR',
     'VERSION:2.0',

@@ -8,10 +8,11 @@ import { refusedBy } from '../errors.ts';
 import type { Release } from '../release/rules.ts';
 import type { Target } from '../sla/policy/rules.ts';
 import type { GivenNotice, NoticeKind, NoticeTerms } from './rules.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** Holds where a contract says nothing: working days are Monday to Friday in China. */
 export const usualNotice: NoticeTerms = {
-  hours: { kind: 'weekdays', tz: 'Asia/Shanghai', from: '09:00', to: '18:00' },
+  hours: { kind: 'weekdays', tz: defaultTimeZone, from: '09:00', to: '18:00' },
   lead: {
     feature: { workingDays: 10, endOfDay: false },
     regulation: { workingDays: 10, endOfDay: false },

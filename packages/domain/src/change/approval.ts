@@ -5,6 +5,7 @@ import { statementOf } from '@perennial/messages/statement';
 import { canonicalize } from '../signature/canonicalize.ts';
 import type { RecordRef, Statement } from '../signature/rules.ts';
 import type { ChangeRecord } from './rules.ts';
+import { listText } from '@perennial/messages/format/name';
 
 /** The gate a change is approved at. */
 export const changeGate = 'change';
@@ -51,6 +52,6 @@ export const changeStatement = ({
     kind: repeatable ? 'repeatable' : model && 'repeat',
   };
   return statementOf((t, locale) =>
-    t('change', { ...params, sites: sites.join(locale === 'en' ? ', ' : '、') }),
+    t('change', { ...params, sites: listText(sites, locale) }),
   );
 };

@@ -1,9 +1,9 @@
-import { localDate } from '../contract/local-date.ts';
 import type { Per, ServiceKey } from './rules.ts';
+import { dateAt } from '../time/dates.ts';
 
 /** The calendar period of an instant: `2026`, `2026-Q1` or `2026-03`. A contract's own periods are in `contract/periods.ts`. */
 export const periodOf = (per: Per, at: number, timeZone: string): string => {
-  const date = localDate(timeZone, at);
+  const date = dateAt(timeZone, at);
   const [year, month] = [date.slice(0, -6), date.slice(-5, -3)];
   if (per === 'year') return year;
   return per === 'month' ? `${year}-${month}` : `${year}-Q${Math.ceil(Number(month) / 3)}`;

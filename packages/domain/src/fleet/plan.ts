@@ -1,9 +1,9 @@
 /** The version plan as a customer reads it: what comes when, and which sites have it already. */
-import { localDate } from '../contract/local-date.ts';
 import type { Site, VersionPlan } from '../register/schema.ts';
 import { compareVersions } from '../release/versions.ts';
 import type { PlanEntry } from './rules.ts';
 import { plansFor } from './versions.ts';
+import { dateAt } from '../time/dates.ts';
 
 /** In the order of their dates. `now`: epoch ms. */
 export const versionPlan = (
@@ -24,7 +24,7 @@ export const versionPlan = (
         .map(({ id: site, timeZone, installed = [] }): PlanEntry['sites'][number] => {
           const has = installed.find((one) => one.product === product)?.version;
           const isThere = has !== undefined && compareVersions(has, version) >= 0;
-          const isDue = on <= localDate(timeZone, now);
+          const isDue = on <= dateAt(timeZone, now);
           return {
             site,
             ...(has === undefined ? {} : { installed: has }),

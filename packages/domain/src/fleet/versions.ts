@@ -1,7 +1,7 @@
-import { localDate } from '../contract/local-date.ts';
 import type { Site, VersionPlan } from '../register/schema.ts';
 import { compareVersions } from '../release/versions.ts';
 import type { Drift, PlannedVersion, SiteVersion, VersionState } from './rules.ts';
+import { dateAt } from '../time/dates.ts';
 
 type Place = Pick<Site, 'id' | 'customer' | 'timeZone' | 'installed'>;
 
@@ -26,7 +26,7 @@ export const plansFor = (site: Place, product: string, plans: readonly VersionPl
 export const siteVersions = (site: Place, plans: readonly VersionPlan[], now: number): SiteVersion[] => {
   const installed = new Map((site.installed ?? []).map(({ product, version }) => [product, version]));
   const named = plans.flatMap((plan) => (plan.site === site.id ? [plan.product] : []));
-  const today = localDate(site.timeZone, now);
+  const today = dateAt(site.timeZone, now);
   return [...new Set([...installed.keys(), ...named])].sort().map((product): SiteVersion => {
     const has = installed.get(product);
     const rows = plansFor(site, product, plans).map(({ id: plan, version, on }) => ({ plan, version, on }));

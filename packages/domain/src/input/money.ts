@@ -1,6 +1,7 @@
 /** Sums of money as people type them: `120000`, `¥120,000.00`, `12万`, `1万2`, `USD 5,000`. */
 import { isCurrency } from '../contract/currency.ts';
 import { halfWidth } from './half-width.ts';
+import { minorUnits } from '@perennial/messages/format/money';
 
 /** In minor units. */
 export type Money = { amount: number; currency: string };
@@ -49,10 +50,6 @@ export const parseMoney = (given: string, unit: MoneyUnit): Money | undefined =>
   const scale = scales[word] ?? (yuan ? 1 : unit.scale);
   // 120.000 is 120 in China, and a thousand times that in Germany.
   if (scale === 1 && /^[1-9]\d{0,2}\.\d{3}$/.test(digits)) return undefined;
-  const { maximumFractionDigits = 2 } = new Intl.NumberFormat('en', {
-    style: 'currency',
-    currency,
-  }).resolvedOptions();
-  const amount = Math.round(numberIn(digits) * scale * 10 ** maximumFractionDigits);
+  const amount = Math.round(numberIn(digits) * scale * minorUnits(currency));
   return amount <= 1e13 ? { amount, currency } : undefined;
 };

@@ -1,5 +1,4 @@
 import { attainmentOf } from '../attainment/attainment.ts';
-import { localDate } from '../contract/local-date.ts';
 import { adjustFee } from '../fee/adjust.ts';
 import { distribution } from '../metrics/distribution.ts';
 import { sample } from '../oversight/sample.ts';
@@ -8,6 +7,7 @@ import { figuresOf } from './figures.ts';
 import { kept } from './kept.ts';
 import type { ActionFact, QuarterFacts, QuarterlyReport } from './rules.ts';
 import { worth } from './worth.ts';
+import { dateAt } from '../time/dates.ts';
 
 const followed = (actions: ActionFact[], today: string): QuarterlyReport['actions'] =>
   actions
@@ -48,7 +48,7 @@ export const quarterlyReport = (facts: QuarterFacts): QuarterlyReport => {
     use,
     worth: worth(facts),
     ...(names ? { names } : {}),
-    ...(actions ? { actions: followed(actions, localDate(contract.timeZone, until - 1)) } : {}),
+    ...(actions ? { actions: followed(actions, dateAt(contract.timeZone, until - 1)) } : {}),
     oversight: sample({ contract: contract.id, period, until }, facts.tickets, facts.reviews),
     ...(facts.concessions && { concessions: facts.concessions }),
     ...(facts.untracked && { untracked: facts.untracked }),

@@ -1,11 +1,12 @@
 /** How a standard record changes, and when it is overdue. */
 import { msg } from '@perennial/messages/message';
 import type { Change, JsonValue } from '../audit/rules.ts';
-import { localDate } from '../contract/local-date.ts';
 import { DomainError } from '../errors.ts';
 import { canonicalize } from '../signature/canonicalize.ts';
 import { fieldValue, type StandardRecord, type StandardType } from './define.ts';
 import type { RecordUpdate } from './schema.ts';
+import { dateAt } from '../time/dates.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** A new version of a record, and its audit event. The event's action is `{type}.{action}`. */
 export type Edit<R> = { record: R; action: string; reason?: string; changes?: Change[] };
@@ -46,13 +47,10 @@ export const applyUpdate = <R extends StandardRecord>(
   };
 };
 
-/** Due dates are days in this time zone, and the whole day counts. */
-export const dueDateZone = 'Asia/Shanghai';
-
 export const isOverdue = (type: StandardType, record: StandardRecord, now: number): boolean =>
   type.reminder !== undefined &&
   type.isOpen(record) &&
-  String(fieldValue(record, type.reminder.due) ?? '9999') < localDate(dueDateZone, now);
+  String(fieldValue(record, type.reminder.due) ?? '9999') < dateAt(defaultTimeZone, now);
 
 const remindEveryMs = 7 * 86_400_000;
 

@@ -3,6 +3,7 @@ import { timeZone } from '../calendar/time-zone.ts';
 import { reasonText } from '../reason/schema.ts';
 import { planContractBody } from '../service-plan/schema.ts';
 import { customerRow, registerId, siteRow } from './schema.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** The options of `perennial customer add`. */
 export const newCustomer = z.object({
@@ -10,7 +11,7 @@ export const newCustomer = z.object({
   name: customerRow.shape.name,
   site: registerId,
   siteName: siteRow.shape.name.optional(),
-  timeZone: timeZone.default('Asia/Shanghai'),
+  timeZone: timeZone.default(defaultTimeZone),
   locale: customerRow.shape.locale,
   reason: reasonText,
   ownerName: z.string().trim().min(1).max(100).optional(),

@@ -17,6 +17,7 @@ import { contactList, subscribed } from './contact.ts';
 import { registerId } from './id.ts';
 import { shortNames, siteRow } from './site.ts';
 import { versionPlanRow } from './version-plan.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export { registerId } from './id.ts';
 export { siteRow } from './site.ts';
@@ -150,7 +151,7 @@ export const personRow = closed({
   /** Set for people of a customer. */
   customer: registerId.optional(),
   locale: z.enum(['zh-CN', 'en']).default('zh-CN'),
-  timeZone: text(64).default('Asia/Shanghai'),
+  timeZone: text(64).default(defaultTimeZone),
   /** No calls between these wall times of the person's time zone, for tickets of these levels; P1 wakes by default. */
   quietHours: closed({
     from: wallTime,
@@ -176,7 +177,7 @@ export const personRow = closed({
 export const rotaRow = closed({
   id: registerId,
   name: text(200),
-  timeZone: text(64).default('Asia/Shanghai'),
+  timeZone: text(64).default(defaultTimeZone),
   people: z.array(registerId).min(1).max(100),
   /** It is paged for the P1 tickets of these groups. None: for those of the groups that no rota names. */
   groups: z.array(registerId).max(50).optional(),

@@ -12,6 +12,7 @@ import { cover, exclusions } from '../site-data/schema.ts';
 import { targetRef } from '../upgrade/target/schema.ts';
 import { contactList } from './contact.ts';
 import { productId, registerId } from './id.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const text = (max: number) => z.string().trim().min(1).max(max);
 
@@ -40,7 +41,7 @@ export const siteRow = closed({
   id: registerId,
   name: text(200),
   customer: registerId,
-  timeZone: text(64).default('Asia/Shanghai'),
+  timeZone: text(64).default(defaultTimeZone),
   /** As people say it; what upgrades go by stands in `installed`. */
   installedVersion: text(60).optional(),
   database: text(120).optional(),

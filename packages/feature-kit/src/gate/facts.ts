@@ -1,7 +1,6 @@
-import type { Scope } from '@perennial/domain/scope/rules';
 import type { DeliveryTranslate } from '@perennial/messages/delivery';
-import { chinaTime } from '@perennial/service-kit/to-response';
-import type { PlatformStore } from '@perennial/store/ports';
+import { minuteText } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export type Fact = { label: string; lines: string[]; files?: { name: string; path: string }[] };
 
@@ -22,7 +21,4 @@ export const capped = (d: DeliveryTranslate, lines: string[], total = lines.leng
 export const superseded = (d: DeliveryTranslate): Fact[] => fact(d('basis.note'), d('basis.superseded'));
 
 export const timeText = (at: number | string): string =>
-  `${chinaTime(new Date(at).getTime()).slice(0, 16).replace('T', ' ')} (UTC+8)`;
-
-export const siteName = async (store: PlatformStore, scope: Scope, id: string): Promise<string> =>
-  (await store.registers.get(scope, 'sites', id))?.name ?? id;
+  `${minuteText(at, defaultTimeZone)} (UTC+8)`;

@@ -3,6 +3,7 @@
 import { hourMs } from '@perennial/domain/calendar/dates';
 import { localAt } from '@perennial/domain/calendar/zone';
 import type { Cell } from 'write-excel-file/node';
+import { currencyDigits } from '@perennial/messages/format/money';
 
 export const heading = (text: string): Cell => ({ value: text, type: String, fontWeight: 'bold' });
 export const text = (value: string): Cell => ({ value, type: String });
@@ -10,8 +11,7 @@ export const count = (value: number): Cell => ({ value, type: Number, format: '0
 export const hours = (ms: number): Cell => ({ value: ms / hourMs, type: Number, format: '#,##0.00' });
 /** Minor units of a currency, shown in its major ones. */
 export const money = (minor: number, currency: string): Cell => {
-  const digits =
-    new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ?? 2;
+  const digits = currencyDigits(currency);
   return {
     value: minor / 10 ** digits,
     type: Number,

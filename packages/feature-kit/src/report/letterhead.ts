@@ -1,4 +1,3 @@
-import { contractTitle } from '@perennial/compose/contract-title';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import { layoutMessages } from '@perennial/messages/report-layout';
@@ -7,6 +6,7 @@ import type { Locale } from '@perennial/messages/translate';
 import type { Issuer, Letterhead } from '@perennial/report-layout/page/model';
 import { everyItem } from '@perennial/store/every-item';
 import type { PlatformStore } from '@perennial/store/ports';
+import { localTitle, localName } from '@perennial/messages/format/name';
 
 export type LetterheadStore = Pick<PlatformStore, 'identity' | 'registers' | 'contracts'>;
 
@@ -42,7 +42,7 @@ export const loadLetterhead = async (
     store.contracts.list(scope),
   ]);
   const byId = (rows: readonly Named[]): Map<string, string> =>
-    new Map(rows.map(({ id, name, nameZh = name }) => [id, lang === 'en' ? name : nameZh]));
+    new Map(rows.map((row) => [row.id, localName(row, lang)]));
   const l = layoutMessages(lang);
   const names = {
     customer: byId(customers),
@@ -52,7 +52,7 @@ export const loadLetterhead = async (
     contract: new Map(
       contracts.map((one) => [
         one.id,
-        contractTitle(one, lang) ?? l('serviceContract', { from: one.from, to: one.to }),
+        localTitle(one, lang) ?? l('serviceContract', { from: one.from, to: one.to }),
       ]),
     ),
   };

@@ -6,12 +6,11 @@ import { download } from '@perennial/cli-kit/http/reporting';
 import { locale } from '@perennial/cli-kit/language';
 import { choice, integer, pagedCommand } from '@perennial/cli-kit/options/common';
 import { requireReason } from '@perennial/cli-kit/options/reason';
-import { formatTime, paragraphs } from '@perennial/cli-kit/output/format';
+import { formatTime, paragraphs, formatMoney } from '@perennial/cli-kit/output/format';
 import { facts, grid, heading, table } from '@perennial/cli-kit/output/table';
 import type { AnnualReview } from '@perennial/client/client';
 import { coveredShare } from '@perennial/compose/unmeasured';
 import { levels } from '@perennial/domain/ticket/rules';
-import { moneyText } from '@perennial/messages/money';
 import { annualMessages } from './messages.ts';
 import { whatIfRows } from './report/what-if.ts';
 import { offeredOptions } from './rules.ts';
@@ -28,7 +27,7 @@ const rowOf = ({ no, year, state, openedAt }: AnnualReview) => ({
 const sheet = (review: AnnualReview): string => {
   const [t, { choice: chosen, signers, remark, renewal, currency }] = [words(), review];
   const money = (amount: number | undefined): string =>
-    amount === undefined ? '–' : moneyText(amount, currency, locale());
+    amount === undefined ? '–' : formatMoney(amount, currency);
   return paragraphs(
     facts({
       ...rowOf(review),

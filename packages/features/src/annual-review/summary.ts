@@ -1,5 +1,4 @@
 import { coveredText } from '@perennial/compose/coverage';
-import { formatDuration } from '@perennial/compose/duration';
 import { highlightsOf } from '@perennial/compose/quarterly-report/highlights';
 import { summarize } from '@perennial/domain/approval/summary';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
@@ -7,12 +6,13 @@ import type { Summary } from '@perennial/domain/signature/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import type { Titles } from '@perennial/domain/work-done/rules';
 import { labelOrId } from '@perennial/messages/labels';
-import { amountText } from '@perennial/messages/money';
 import { defineMessages } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import { annualMessages, annualWords } from './messages.ts';
 import { type AnnualReport, offeredOptions, reportedYear } from './rules.ts';
+import { amountText } from '@perennial/messages/format/money';
+import { formatDuration } from '@perennial/messages/format/duration';
 
 const messages = defineMessages(en, zhCN);
 

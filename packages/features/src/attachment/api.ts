@@ -11,6 +11,8 @@ import type { Routes } from '../api-deps.ts';
 import { findTicket } from '../ticket/api/index.ts';
 import { isProgram, mediaTypeOf } from './actions/media-type.ts';
 import { attachmentSchema } from './api/responses.ts';
+import { dateText } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export const attachmentBytes = 25 * 1024 * 1024;
 
@@ -52,7 +54,7 @@ export const routes: Routes = (app, { store }) => {
     const file = await store.attachments.get(c.var.scope, sha256);
     if (file) return file;
     const removedAt = await store.retention.removedAt(c.var.scope.tenant, sha256);
-    throw removedAt ? notFound(msg('attachment.purged', { date: removedAt.slice(0, 10) })) : missing();
+    throw removedAt ? notFound(msg('attachment.purged', { date: dateText(removedAt, defaultTimeZone) })) : missing();
   };
   const send = (
     c: Context<AppEnv>,

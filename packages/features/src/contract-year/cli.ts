@@ -7,6 +7,7 @@ import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
 import { label } from '@perennial/messages/labels';
 import { exportYear } from './cli/export.ts';
+import { formatDate } from '@perennial/cli-kit/output/format';
 
 const countsOf = ({ done, open, overdue, missed, untracked }: ContractYear['summary']): string =>
   yearMessages(locale())('counts', { done, open, overdue: overdue + missed, untracked });
@@ -48,7 +49,7 @@ const evidenceTable = (services: readonly ServiceDelivery[]): string => {
   return table(
     services.flatMap(({ service, evidence }) =>
       evidence.map(({ at, title, basis, demo }) => ({
-        date: at.slice(0, 10),
+        date: formatDate(at),
         service: label(locale(), 'service', service),
         title: title[locale() === 'en' ? 'en' : 'zh'],
         kind: demo ? t('demo') : t(`basis.${basis}`),

@@ -1,4 +1,3 @@
-import { formatDuration } from '@perennial/compose/duration';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { fact } from '@perennial/feature-kit/gate/facts';
 import type { Describe, GatesOf } from '../gate.ts';
@@ -6,6 +5,7 @@ import { recoveryTexts } from '../protection/messages.ts';
 import { sendSignedReport } from './actions/send-report.ts';
 import type { meta } from './meta.ts';
 import { manualResult } from './rules/manual.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
 
 const describeDrill: Describe = async (store, scope, { subject }) => {
   const drill = await store.drills.get(scope, subject.id);

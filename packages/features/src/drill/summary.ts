@@ -1,5 +1,4 @@
-import { formatDuration } from '@perennial/compose/duration';
-import { type Cost, costLines, timeText } from '@perennial/compose/summary/words';
+import { type Cost, costLines } from '@perennial/compose/summary/words';
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Summary } from '@perennial/domain/signature/rules';
 import { label } from '@perennial/messages/labels';
@@ -12,6 +11,8 @@ import type { Drill } from './records.ts';
 import { comparisonText } from './rules/comparison-text.ts';
 import { manualResult } from './rules/manual.ts';
 import { type DrillResult, shownState } from './rules.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { timeText } from '@perennial/messages/format/time';
 
 const messages = defineMessages(en, zhCN);
 

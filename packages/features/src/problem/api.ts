@@ -17,6 +17,8 @@ import { problemBodies as bodies } from './model.ts';
 import { problem as type } from './records.ts';
 import { newProblem, withIncidents } from './rules/steps.ts';
 import type { Problem } from './rules.ts';
+import { dateText } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const missing = (code: string, message: Message) => refusedBy('record.illegalTransition', code, message);
 
@@ -161,7 +163,7 @@ export const routes: Routes = (app, deps) => {
     apply(old, { reason }) {
       const { no, checks, observation } = old;
       if (observation && checks.at(-1)?.from !== observation.from) {
-        const date = new Date(observation.until).toISOString().slice(0, 10);
+        const date = dateText(observation.until, defaultTimeZone);
         throw missing('check', msg('problemRecord.notChecked', { no, date }));
       }
       return { ...old, state: 'closed', observation: undefined, outcome: reason };

@@ -9,6 +9,7 @@ import { facts, grid, table } from '@perennial/cli-kit/output/table';
 import type { ProblemRecord, ProblemSummary } from '@perennial/client/client';
 import { problemMessages } from './messages.ts';
 import { causeCategories, problemActionKinds, problemStates, type stepNeeds } from './rules.ts';
+import { formatDate, formatTime } from '@perennial/cli-kit/output/format';
 
 const rowOf = ({ no, state, owner, incidents, title }: ProblemSummary) => ({
   no,
@@ -17,8 +18,6 @@ const rowOf = ({ no, state, owner, incidents, title }: ProblemSummary) => ({
   count: incidents.length,
   title,
 });
-
-const minuteOf = (at: string): string => at.slice(0, 16).replace('T', ' ');
 
 const sheet = (problem: ProblemRecord): string => {
   const t = problemMessages(locale());
@@ -44,9 +43,9 @@ const sheet = (problem: ProblemRecord): string => {
     [t('statement'), statement],
     ...checks.map(({ at, result, reason }) => [
       t('effect'),
-      [at.slice(0, 10), t(`result.${result}`), reason && t(`reason.${reason}`)].filter(Boolean).join(' · '),
+      [formatDate(at), t(`result.${result}`), reason && t(`reason.${reason}`)].filter(Boolean).join(' · '),
     ]),
-    [t('effect'), checkDueAt && t('checkDue', { date: checkDueAt.slice(0, 10) })],
+    [t('effect'), checkDueAt && t('checkDue', { date: formatDate(checkDueAt) })],
   ].flatMap(([name = '', value]) => (value ? [[name, value]] : []));
   return [
     facts({ ...rowOf(problem), count: undefined, reason: problem.outcome }),
@@ -59,7 +58,7 @@ const sheet = (problem: ProblemRecord): string => {
       t('timeline'),
       table(
         timeline.map(({ at, event, ticket, text }) => ({
-          time: minuteOf(at),
+          time: formatTime(at),
           event: t(`event.${event}`),
           ticket,
           details: text,

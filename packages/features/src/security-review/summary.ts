@@ -1,10 +1,10 @@
-import { listOf } from '@perennial/compose/summary/words';
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Summary } from '@perennial/domain/signature/rules';
 import { defineMessages } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import type { SecurityReview } from './records.ts';
+import { listText } from '@perennial/messages/format/name';
 
 const messages = defineMessages(en, zhCN);
 
@@ -18,7 +18,7 @@ export const accountsSummary = ({ no, accounts }: SecurityReview, site: string):
       some.length > 0 &&
       t(code, {
         count: some.length,
-        list: listOf(
+        list: listText(
           some.map(({ name }) => name),
           locale,
         ),

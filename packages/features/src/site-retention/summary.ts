@@ -1,5 +1,4 @@
 /** The request that the customer's owner signs before safety copies are removed. */
-import { timeText } from '@perennial/compose/summary/words';
 import { policies } from '@perennial/domain/approval/policies';
 import { summarize } from '@perennial/domain/approval/summary';
 import { textHash } from '@perennial/domain/hash/text';
@@ -11,6 +10,7 @@ import type { ApprovalDraft } from '@perennial/store/approval/port';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import type { Leftover } from './rules.ts';
+import { timeText } from '@perennial/messages/format/time';
 
 const messages = defineMessages(en, zhCN);
 

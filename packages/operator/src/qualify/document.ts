@@ -1,4 +1,3 @@
-import { amountText } from '@perennial/messages/money';
 import { qualifyMessages } from '@perennial/messages/qualify';
 import type { Locale } from '@perennial/messages/translate';
 import { validationMessages } from '@perennial/messages/validation';
@@ -9,6 +8,9 @@ import {
   validationSections,
 } from '@perennial/report-layout/validation/sections';
 import { type Qualification, results, type StepResult } from './protocol.ts';
+import { amountText } from '@perennial/messages/format/money';
+import { formatInstant } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Translate = ReturnType<typeof qualifyMessages>;
 
@@ -36,7 +38,7 @@ const valueCell = (t: Translate, value: string | null, note?: string): Rich => {
   return { text: name ? t(`value.${name}`) : value, note };
 };
 
-const timeText = (iso: string): string => `${iso.slice(0, 19).replace('T', ' ')} (UTC${iso.slice(-6)})`;
+const timeText = (iso: string): string => formatInstant(iso, defaultTimeZone);
 
 const isInstallation = (id: StepResult['id']): id is Extract<StepResult['id'], `installation.${string}`> =>
   id.startsWith('installation.');

@@ -1,12 +1,11 @@
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import { cleanUpText } from '@perennial/messages/abort';
 import type { Locale } from '@perennial/messages/translate';
-import { zoneName } from '@perennial/messages/zone';
 import type { Cell, Letterhead, PrintedDocument, Section } from '../page/model.ts';
 import { inAppendix } from '../page/sections.ts';
 import { cutoverSection, issuesSection, laterWritesSection, timelineSection } from './course-sections.ts';
 import { coverageFacts, coverageSections } from './coverage-section.ts';
-import { type Formatter, formatter, timeZone } from './format.ts';
+import { type Formatter, formatter } from './format.ts';
 import {
   ledgerFigure,
   ledgerSection,
@@ -23,6 +22,7 @@ import { scopeSections } from './scope-section.ts';
 import { approvalsSection } from './signed-sections.ts';
 import { migrationSummary } from './summary.ts';
 import { totalsSections } from './totals-section.ts';
+import { zoneName, defaultTimeZone } from '@perennial/messages/format/zone';
 
 type SectionOf = (report: MigrationReport, fmt: Formatter) => Section | Section[];
 
@@ -98,7 +98,7 @@ export const migrationDocument = (
       [fmt.t('author'), report.author.name],
       [
         fmt.t('period'),
-        { text: `${fmt.at(report.plans[0]?.at)} – ${fmt.at(report.asOf)}`, note: zoneName(timeZone, lang) },
+        { text: `${fmt.at(report.plans[0]?.at)} – ${fmt.at(report.asOf)}`, note: zoneName(defaultTimeZone, lang) },
       ],
       ...coverageFacts(report, fmt),
     ],

@@ -1,13 +1,12 @@
 /** Formats the values of a migration report in one language. Times are in the zone named on its first page. */
 
-import { formatDuration } from '@perennial/compose/duration';
-import { localAt } from '@perennial/domain/calendar/zone';
-import { type LabelGroup, label, labelOrId } from '@perennial/messages/labels';
+import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { migrationReportMessages } from '@perennial/messages/migration-report';
 import type { Locale } from '@perennial/messages/translate';
 import type { NameOf, Rich, Tone } from '../page/model.ts';
-
-export const timeZone = 'Asia/Shanghai';
+import { formatDuration, timeUnits } from '@perennial/messages/format/duration';
+import { secondText } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const tones: Record<string, Tone> = {
   passed: 'good',
@@ -36,12 +35,12 @@ export const formatter = (lang: Locale, nameOf?: NameOf) => ({
   at: (instant: string | undefined): string =>
     instant === undefined
       ? '–'
-      : new Date(localAt(timeZone, Date.parse(instant))).toISOString().slice(0, 19).replace('T', ' '),
+      : secondText(instant, defaultTimeZone),
   /** Below a minute to the tenth of a second. */
   span: (ms: number | undefined): string => {
     if (ms === undefined) return '–';
     if (ms >= 60_000) return formatDuration(ms, lang);
-    return `${(Math.floor(ms / 100) / 10).toFixed(1)} ${label(lang, 'timeUnit', 'second')}`;
+    return `${(Math.floor(ms / 100) / 10).toFixed(1)} ${timeUnits[lang].second}`;
   },
 });
 export type Formatter = ReturnType<typeof formatter>;

@@ -15,12 +15,12 @@ import type {
 import type { SignOffCaveat } from '@perennial/domain/migration/run/sign-off';
 import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import type { Locale } from '@perennial/messages/translate';
-import { zoneName } from '@perennial/messages/zone';
 import type { Cell, Letterhead, PrintedDocument, Rich, Section } from '../page/model.ts';
 import { caveat, failure } from '../page/sections.ts';
 import { signaturesSection } from '../page/signatures.ts';
-import { type Formatter, formatter, timeZone } from './format.ts';
+import { type Formatter, formatter } from './format.ts';
 import { risksSection } from './measured-sections.ts';
+import { zoneName, defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** `approval` is absent until the reconciliation has been put to the customer. */
 export type IssuedReconciliation = {
@@ -99,7 +99,7 @@ export const reconciliationDocument = (
       [fmt.t('customer'), nameOf('customer', report.customer)],
       [fmt.t('site'), nameOf('site', report.site)],
       [fmt.t('author'), report.author.name],
-      [t('measuredAt'), { text: fmt.at(reconciliation.at), note: zoneName(timeZone, lang) }],
+      [t('measuredAt'), { text: fmt.at(reconciliation.at), note: zoneName(defaultTimeZone, lang) }],
     ],
     figures: [],
     sections: [

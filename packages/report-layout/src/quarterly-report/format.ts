@@ -1,20 +1,20 @@
 /** Formats the values of a quarterly report in one language and in the contract's time zone. */
 
-import { contractTitle, type Titled } from '@perennial/compose/contract-title';
-import { formatDuration } from '@perennial/compose/duration';
 import { periodText } from '@perennial/compose/period';
 import { attainmentText, noneText } from '@perennial/compose/unmeasured';
-import { localAt } from '@perennial/domain/calendar/zone';
 import { percentText } from '@perennial/domain/metrics/percent';
 import type { MetricUnit, Words } from '@perennial/domain/metrics/rules';
 import type { Unmeasured } from '@perennial/domain/opening/rules';
 import type { QuarterNames } from '@perennial/domain/quarterly-report/rules';
 import { labelOrId } from '@perennial/messages/labels';
-import { amountText } from '@perennial/messages/money';
 import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import { layoutMessages } from '@perennial/messages/report-layout';
 import type { Locale } from '@perennial/messages/translate';
-import { zoneName } from '@perennial/messages/zone';
+import { amountText } from '@perennial/messages/format/money';
+import { zoneName } from '@perennial/messages/format/zone';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { localTitle, type Titled, listText } from '@perennial/messages/format/name';
+import { minuteText } from '@perennial/messages/format/time';
 
 /** `names`: as the registers had them when the report was made. */
 export const formatter = (
@@ -34,8 +34,8 @@ export const formatter = (
     l,
     period: (name: string): string => periodText(name, lang),
     contract: (of: Titled & { version: number }): string =>
-      l('contractVersion', { title: contractTitle(of, lang) ?? l('untitledContract'), version: of.version }),
-    list: (items: readonly string[]): string => items.join(lang === 'en' ? ', ' : '、'),
+      l('contractVersion', { title: localTitle(of, lang) ?? l('untitledContract'), version: of.version }),
+    list: (items: readonly string[]): string => listText(items, lang),
     zone: zoneName(timeZone, lang),
     t: quarterlyMessages(lang),
     localized,
@@ -52,7 +52,7 @@ export const formatter = (
     /** A sentence that says that nothing happened, as far as the records can show it. */
     none: (text: string): string => noneText(unmeasured, lang) ?? text,
     at: (instant: number): string =>
-      new Date(localAt(timeZone, instant)).toISOString().slice(0, 16).replace('T', ' '),
+      minuteText(instant, timeZone),
     clock: (name: string): string => labelOrId(lang, 'clock', name),
     value: (unit: MetricUnit, value: number, currency = ''): string => {
       switch (unit) {

@@ -8,6 +8,7 @@ import { openingMessages } from '@perennial/messages/opening';
 import type { Cell, Section } from '../page/model.ts';
 import { tableOr } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
+import { timeUnits } from '@perennial/messages/format/duration';
 
 export const creditsSection = ({ credits }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('credits'),
@@ -31,7 +32,7 @@ export const creditsSection = ({ credits }: QuarterlyReport, fmt: Formatter): Se
 /** Hours are kept in milliseconds, everything else in whole units. */
 const units = ({ unit }: Pick<DrawFact, 'unit'>, value: number, fmt: Formatter): string =>
   unit === 'hours'
-    ? `${fmt.count(Math.floor((value * 10) / hourMs) / 10)} ${fmt.t('timeUnit.hour')}`
+    ? `${fmt.count(Math.floor((value * 10) / hourMs) / 10)} ${timeUnits[fmt.lang].hour}`
     : fmt.count(value);
 
 export const useSection = ({ use, unmeasured }: QuarterlyReport, fmt: Formatter): Section => ({

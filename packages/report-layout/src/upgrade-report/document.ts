@@ -1,11 +1,10 @@
 import type { UpgradeReport } from '@perennial/domain/upgrade/report/report';
 import type { Locale } from '@perennial/messages/translate';
-import { zoneName } from '@perennial/messages/zone';
-import { timeZone } from '../migration-report/format.ts';
 import type { Letterhead, PrintedDocument } from '../page/model.ts';
 import { upgradeFormatter } from './format.ts';
 import { upgradeSections } from './sections.ts';
 import { upgradeSummary } from './summary.ts';
+import { zoneName, defaultTimeZone } from '@perennial/messages/format/zone';
 
 const maxBars = 8;
 
@@ -46,7 +45,7 @@ export const upgradeDocument = (
         t('period'),
         {
           text: `${at(openedAt)} – ${endedAt === undefined ? '' : at(endedAt)}`,
-          note: zoneName(timeZone, lang),
+          note: zoneName(defaultTimeZone, lang),
         },
       ],
     ],

@@ -1,10 +1,9 @@
 import { overlapsPeriod } from '@perennial/domain/access/period';
-import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/schema';
 import { contractsAtSites } from '@perennial/domain/contract/sites';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { includes } from '@perennial/domain/time/dates';
+import { includes, dateAt } from '@perennial/domain/time/dates';
 import { sharedRead } from '../core/batch.ts';
 import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -70,7 +69,7 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
     const contracts = await Promise.all(effective.map(({ id }) => contractAt(byContract.get(id) ?? [], at)));
     const running = contracts
       .filter((contract) => contract !== undefined)
-      .filter((contract) => includes(contract, localDate(contract.timeZone, at)));
+      .filter((contract) => includes(contract, dateAt(contract.timeZone, at)));
     return contractsAtSites(running, sites);
   };
   return {

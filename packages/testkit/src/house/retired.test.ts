@@ -8,6 +8,12 @@ const rulesBrokenBy = (file, source) =>
 test.each([
   ['const handle = (c) => c.json({ items });', /respond\(\)/],
   ['const handle = () => Response.json({ items });', /respond\(\)/],
+  ["const zone = site.timeZone ?? 'Asia/Shanghai';", /defaultTimeZone/],
+  ["const day = new Intl.DateTimeFormat('en').format(at);", /format\/time/],
+  ["const time = iso.slice(0, 16).replace('T', ' ');", /format\/time/],
+  ["const fee = n.toLocaleString('en', { style: 'currency', currency });", /format\/money/],
+  ['const minutes = Math.floor(seconds / 60) % 60;', /format\/duration/],
+  ["const label = locale === 'en' ? name : nameZh;", /format\/name/],
 ])('rejects %s', (source, rule) => {
   expect(rulesBrokenBy('api.ts', source)).toEqual([expect.stringMatching(rule)]);
   expect(rulesBrokenBy('api.test.ts', source)).toEqual([]);

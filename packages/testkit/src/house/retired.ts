@@ -8,6 +8,8 @@ type RetiredWay = {
   rule: string;
 };
 
+const formatter = /^packages\/messages\/src\/format\//;
+
 const retiredWays: RetiredWay[] = [
   {
     pattern: /\b(c|Response)\.json\(/,
@@ -19,6 +21,43 @@ const retiredWays: RetiredWay[] = [
       /^packages\/features\/src\/identity\/api\/demo\//,
     ],
     rule: 'return respond() of route(), which applies the response schema',
+  },
+  {
+    pattern: /'Asia\/Shanghai'|T[\d:]+\+08:00`/,
+    allowed: [
+      formatter,
+      /^packages\/domain\/src\/time\/china\.ts$/,
+      // It translates 北京时间, which is that zone whatever the default is.
+      /^packages\/features\/src\/register\/api\/cell-value\.ts$/,
+    ],
+    rule: 'use defaultTimeZone of @perennial/messages/format/zone',
+  },
+  {
+    pattern: /Intl\.DateTimeFormat\(|\.toLocale(Date|Time)String\(|'sv(-SE)?'|\.replace\('T', ' '\)/,
+    allowed: [
+      formatter,
+      // Workflow code has no time zone database.
+      /^packages\/domain\/src\/flow\/display\/rules\.ts$/,
+      // These write values for a database or a file, not for a reader.
+      /^packages\/(connectors\/|domain\/src\/migration\/)/,
+      /^services\/reporting\/src\/quarterly-report\/table\.ts$/,
+    ],
+    rule: 'format a date with @perennial/messages/format/time',
+  },
+  {
+    pattern: /style: 'currency'/,
+    allowed: [formatter],
+    rule: 'format an amount with @perennial/messages/format/money',
+  },
+  {
+    pattern: /\/ (3_?600|86_?400)\) % (24|60)|\/ 60\) % 60/,
+    allowed: [formatter, /^packages\/cli\/src\/commands\/ticket\/explain\.ts$/],
+    rule: 'format a duration with @perennial/messages/format/duration',
+  },
+  {
+    pattern: /=== '(en|zh-CN)' (\?|&&) [^,;{]*\b(name|title)Zh\b|\? ', ' : '、'/,
+    allowed: [formatter],
+    rule: 'choose or list names with @perennial/messages/format/name',
   },
 ];
 

@@ -1,6 +1,5 @@
 /** Each date in a notification is the due time of the clock that it names, as it was when the event happened. */
 
-import { formatDeadline, formatInstant } from '@perennial/compose/format';
 import { ticketLetter } from '@perennial/compose/ticket-letter';
 import { day, hour, minute, opening, play, someTerms } from '@perennial/definitions/ticket/testing/play';
 import { label } from '@perennial/messages/labels';
@@ -8,6 +7,7 @@ import { locales } from '@perennial/messages/translate';
 import { aPolicy, aTicket } from '@perennial/testkit/flow/a-ticket';
 import { aPlan } from '@perennial/testkit/flow/command';
 import { describe, expect, test } from 'vitest';
+import { formatInstant, formatDeadline } from '@perennial/messages/format/time';
 
 const level = (resolutionMs: number, responseMs: number) => ({
   // The first clock is not the first that is due.

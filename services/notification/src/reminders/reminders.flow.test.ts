@@ -3,7 +3,6 @@
 import type { Message } from '@perennial/channels/port';
 import { aChange } from '@perennial/domain/change/testing/a-change';
 import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
-import { localDate } from '@perennial/domain/contract/local-date';
 import { customerRow, personRow, siteRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { checkKinds } from '@perennial/domain/ticket/rules';
@@ -18,6 +17,7 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { freshDatabase, releaseDatabases } from '@perennial/testkit/stack/fresh';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { sendOnce } from '../dispatch/dispatch.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 const logger = createLogger('test', 'silent');
 const day = 86_400_000;
@@ -210,7 +210,7 @@ test('a deadline is warned of once at each threshold, and no more once everythin
 });
 
 test('an improvement action gets a reminder after its due date, every week until it is done', async () => {
-  const today = localDate('Asia/Shanghai', now);
+  const today = dateAt('Asia/Shanghai', now);
   const body = { contract: 'acme-2026', what: 'Train the warehouse', owner: 'mia', dueOn: today };
   const { no } = await store.improvements.create(scope, {
     ...body,

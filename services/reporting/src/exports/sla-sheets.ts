@@ -13,6 +13,7 @@ import type { EntitlementUse } from '@perennial/store/ports';
 import type { Cell, SheetData } from 'write-excel-file/node';
 import type { CreditLine } from '../sla/credit-lines.ts';
 import type { SlaBreach, SlaReport } from '../sla/report.ts';
+import { localTitle } from '@perennial/messages/format/name';
 
 export type SheetOf = {
   sheet: string;
@@ -97,8 +98,8 @@ const entitlementColumns: Column<EntitlementUse>[] = [
   { code: 'billed', width: 10, cell: (row) => units(row, row.billed) },
 ];
 
-const titleOf = ({ id, title, titleZh }: SlaReport['contract'], lang: Locale): string =>
-  (lang === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id;
+const titleOf = (contract: SlaReport['contract'], lang: Locale): string =>
+  localTitle(contract, lang) ?? contract.id;
 
 const overview = ({ contract, period, asOf, tickets, unmeasured }: SlaReport, lang: Locale): SheetOf => {
   const at = (instant: string) => wallTime(instant, contract.timeZone);

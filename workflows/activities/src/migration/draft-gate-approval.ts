@@ -23,6 +23,7 @@ import { ApplicationFailure } from '@temporalio/activity';
 import { gateApproval } from '../flow/gate-approval.ts';
 import { storedRun } from '../flow/stored-run.ts';
 import type { StepDeps } from './deps.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 export type GateDeps = Pick<StepDeps, 'planOf'> &
   Pick<PlatformStore, 'entitlements'> & {
@@ -40,7 +41,7 @@ export const draftGateApproval =
     const run = await storedRun(asked.approval, () => migrations.get(system, no));
     const plan = await planOf(tenant, planHash);
     if (!plan) throw ApplicationFailure.nonRetryable(`The plan of ${no} was not found`, 'notFound');
-    const named = { no, site: (await registers.get(system, 'sites', run.site))?.name ?? run.site };
+    const named = { no, site: await registeredName({ registers }, system, 'sites', run.site) };
     const sentence = statementOf((t) => t(`migration.${gate}`, { title, hash: planHash.slice(0, 12) }));
     if (gate === 'rollback-late')
       return gateApproval('migration', asked, sentence, () =>

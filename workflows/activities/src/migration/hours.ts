@@ -1,14 +1,4 @@
-/** Minutes since midnight of `now` in a zone. */
-const minutesAt = (now: Date, timeZone: string): number => {
-  const [hour = '0', minute = '0'] = new Intl.DateTimeFormat('en-GB', {
-    timeZone,
-    hour: '2-digit',
-    minute: '2-digit',
-  })
-    .format(now)
-    .split(':');
-  return Number(hour) * 60 + Number(minute);
-};
+import { minuteText } from '@perennial/messages/format/time';
 
 /** `HH:mm` */
 const minutesOf = (text: string): number => {
@@ -22,6 +12,6 @@ export const isWithinHours = (
   timeZone: string,
   { from, to }: { from: string; to: string },
 ): boolean => {
-  const [minute, start, end] = [minutesAt(now, timeZone), minutesOf(from), minutesOf(to)];
+  const [minute, start, end] = [minutesOf(minuteText(now.getTime(), timeZone).slice(-5)), minutesOf(from), minutesOf(to)];
   return start <= end ? minute >= start && minute < end : minute >= start || minute < end;
 };

@@ -11,6 +11,7 @@ import type { Heartbeat } from './heartbeat.ts';
 import { isWithinHours } from './hours.ts';
 import type { OpenRun } from './run-context.ts';
 import { sleep } from './sleep.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Throttle = Plan['throttle'];
 
@@ -18,8 +19,6 @@ type Throttle = Plan['throttle'];
 const pollMs = 500;
 /** After waiting this long, a lane ends its activity to free the worker's slot. */
 export const maxWaitMs = 30_000;
-/** Used if the plan has no source time zone. */
-const defaultZone = 'Asia/Shanghai';
 
 /** A lane reads in one session and asks for its next chunk in another. */
 const sessionsOfLane = 2;
@@ -41,7 +40,7 @@ export const rateFor = (
   { rowsPerSecond, hours }: NonNullable<Throttle> = {},
   byHand: Limits = {},
   now = new Date(),
-  timeZone = defaultZone,
+  timeZone = defaultTimeZone,
 ): number | undefined => {
   if (byHand.rowsPerSecond !== undefined) return byHand.rowsPerSecond;
   return hours && isWithinHours(now, timeZone, hours) ? undefined : rowsPerSecond;

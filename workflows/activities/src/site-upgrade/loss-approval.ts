@@ -1,4 +1,3 @@
-import { formatInstant } from '@perennial/compose/format';
 import { lossSummary } from '@perennial/compose/summary/upgrade';
 import type { SiteRecordActivities } from '@perennial/definitions/site-upgrade/activities';
 import { pendingApproval } from '@perennial/domain/approval/pending';
@@ -15,13 +14,15 @@ import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { SiteDeps } from './deps.ts';
+import { formatInstant } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** The statement lists the loss itself, because the owner may not read an upgrade that involves other customers. */
 export const draftLossApproval =
   ({ store }: Pick<SiteDeps, 'store'>): SiteRecordActivities['draftLossApproval'] =>
   async ({ tenant, customer, upgrade, site, planHash, from, to, approval, reason, loss }) => {
     const scope = { tenant, actor: systemActor, requestId: upgrade };
-    const { name = site, timeZone = 'Asia/Shanghai' } =
+    const { name = site, timeZone = defaultTimeZone } =
       (await store.registers.get(scope, 'sites', site)) ?? {};
     const { no, gate, attempt, at } = approval;
     const hash = textHash(canonicalText({ upgrade, site, planHash, loss }));

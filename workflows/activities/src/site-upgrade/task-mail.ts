@@ -8,6 +8,7 @@ import { notify } from '@perennial/store/delivery/notify';
 import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
 import type { SiteDeps } from './deps.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** Notifies the people of a manual step's role. Escalations also go to the leads, the author and the author's manager. */
 export const taskMail = async (
@@ -27,7 +28,7 @@ export const taskMail = async (
     store.identity.grants.holders(tenant, now),
     findRecipients(store, scope, { of: [null, customer] }),
   ]);
-  const { name = record.site, timeZone = 'Asia/Shanghai' } = site ?? {};
+  const { name = record.site, timeZone = defaultTimeZone } = site ?? {};
   const candidates = { holders, customer, excluded: [] };
   const author = run && (await store.registers.get(scope, 'people', run.author.id));
   const inCharge = [author?.id, author?.manager, ...eligible(['lead'], candidates)];

@@ -8,6 +8,7 @@ import { canonicalize } from '@perennial/domain/signature/canonicalize';
 import { fixContent, fixStatement } from '@perennial/domain/ticket/fix-approval';
 import type { RegisterRepository } from '@perennial/store/ports';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
+import { registeredName } from '@perennial/store/register/name';
 
 export type DraftDeps = { registers: Pick<RegisterRepository, 'get'> };
 
@@ -18,7 +19,7 @@ export const draftApproval =
     const { tenant, customer, fix } = ticket;
     const scope = { tenant, actor: systemActor, requestId: no };
     const person = await registers.get(scope, 'people', author.id);
-    const site = (await registers.get(scope, 'sites', ticket.site))?.name ?? ticket.site;
+    const site = await registeredName({ registers }, scope, 'sites', ticket.site);
     const { name = ticket.module, nameZh = name } =
       (await registers.get(scope, 'modules', ticket.module)) ?? {};
     const policy = policies[id];

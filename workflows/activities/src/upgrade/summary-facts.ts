@@ -14,6 +14,7 @@ import { storedRun } from '../flow/stored-run.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { scopeOf } from './open-upgrade.ts';
 import { siteLists } from './site-lists.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** Reads what the summary of an upgrade's approval states. */
 export const upgradeFacts = async (
@@ -44,7 +45,7 @@ export const upgradeFacts = async (
     plan,
     sites: ids.map((id) => sites.get(id)?.name ?? id),
     lists: await siteLists(store, scope, plan, ids),
-    timeZone: sites.get(ids[0] ?? '')?.timeZone ?? 'Asia/Shanghai',
+    timeZone: sites.get(ids[0] ?? '')?.timeZone ?? defaultTimeZone,
     releaseTitle: title && { 'zh-CN': title.zh, 'en': title.en },
     rehearsedMs: run.rehearsedMs,
     plannedMs: hasInstructions(plan)

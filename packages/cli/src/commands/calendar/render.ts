@@ -4,6 +4,7 @@ import { facts, type Heading, heading, type Row, table } from '@perennial/cli-ki
 import type { Calendar, CalendarDetail, CalendarResult, HolidayResult } from '@perennial/client/client';
 import { weekdays } from '@perennial/domain/calendar/rules';
 import { startedRunText } from '../run/render.ts';
+import { weekdayName } from '@perennial/messages/format/time';
 
 export type ImportResult = CalendarResult & Partial<HolidayResult>;
 
@@ -22,11 +23,9 @@ const rowOf = (calendar: Calendar): Row => ({
 export const calendarsTable = (calendars: Calendar[]): string => table(calendars.map(rowOf));
 
 const weekTable = ({ week }: CalendarDetail['spec']): string => {
-  const format = new Intl.DateTimeFormat(locale(), { weekday: 'short', timeZone: 'UTC' });
   return table(
     weekdays.map((day, i) => ({
-      // 2024-01-01 was a Monday.
-      weekday: format.format(Date.UTC(2024, 0, 1 + i)),
+      weekday: weekdayName(i, locale()),
       businessHours: hoursText(week[day]) || t('calendar.closed'),
     })),
   );

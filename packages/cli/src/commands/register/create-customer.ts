@@ -2,10 +2,10 @@ import type { Cli } from '@perennial/cli-kit/cli';
 import { CliFailure, exitCode, unlessNotFound } from '@perennial/cli-kit/failure';
 import { t } from '@perennial/cli-kit/language';
 import { checkOptions } from '@perennial/cli-kit/options/check';
-import { localDate } from '@perennial/domain/contract/local-date';
 import { standardHead } from '@perennial/domain/contract/standard';
 import { newCustomer } from '@perennial/domain/register/new-customer';
 import { registerOf } from './rows.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 const conflict = (message: string): CliFailure =>
   new CliFailure(exitCode.conflict, [message, t('register.nothingChanged')]);
@@ -25,7 +25,7 @@ export const createCustomer = async (cli: Cli, options: Record<string, unknown>)
     ...terms
   } = checkOptions(newCustomer, options);
   const [customers, sites] = [registerOf(cli, 'customers'), registerOf(cli, 'sites')];
-  const { from = localDate(timeZone, cli.now()) } = terms;
+  const { from = dateAt(timeZone, cli.now()) } = terms;
   const standard = standardHead({ customer: id, customerName: name, from, timeZone });
   const customer = (await customers.get(id).catch(unlessNotFound))?.body;
   const site = (await sites.get(siteId).catch(unlessNotFound))?.body;

@@ -2,6 +2,7 @@ import type { AddCommands } from '@perennial/cli-kit/cli';
 import { printExample } from '@perennial/cli-kit/files/example';
 import type { RegisterName } from '@perennial/domain/register/schema';
 import { registerArgument } from './names.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Template = Record<string, string | number | boolean | string[]>;
 
@@ -52,7 +53,7 @@ const templates: Record<Exclude<RegisterName, 'sites'>, Template> = {
     groups: ['wms'],
     customer: '',
     locale: 'zh-CN',
-    timeZone: 'Asia/Shanghai',
+    timeZone: defaultTimeZone,
     'contacts.email': 'zhang.san@vendor.example',
     'contacts.phone': '138-0000-0001',
     'contacts.wecom': 'zhangsan',
@@ -62,7 +63,7 @@ const templates: Record<Exclude<RegisterName, 'sites'>, Template> = {
   'rotas': {
     id: 'night',
     name: 'Night duty',
-    timeZone: 'Asia/Shanghai',
+    timeZone: defaultTimeZone,
     people: ['li-wei', 'wu-tao'],
     startsOn: '2026-01-05',
     handover: '09:00',

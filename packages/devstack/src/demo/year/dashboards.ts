@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { localDate } from '@perennial/domain/contract/local-date';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { changeDashboard, createDashboard } from '@perennial/features/bi/actions/dashboards';
 import { saveReport } from '@perennial/features/bi/actions/deliver';
@@ -14,6 +13,7 @@ import { parse } from 'yaml';
 import { rootOf } from '../../here.ts';
 import { type DemoErp, demoErp, erpSites, stopDemoErp } from '../erp.ts';
 import { type Past, withPast, type YearSeed } from './past.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 const reason = 'the demo of dashboards';
 const secretOf = (site: string): string => `${site.toUpperCase().replaceAll('-', '_')}_ERP`;
@@ -57,7 +57,7 @@ const seed = async (past: Past, { runQueries }: DemoErp): Promise<void> => {
     // Only the first has a history, which keeps the start short.
     for (let day = first; i === 0 && day < 365; day++)
       await past.on(day, async (at) => {
-        if (!localDate(contract.timeZone, at).endsWith('-01')) return;
+        if (!dateAt(contract.timeZone, at).endsWith('-01')) return;
         const results = await queryMetrics(deps, scope, dashboard, dashboard.charts);
         await saveReport(deps, scope, dashboard, results, {
           key: `${key}/${day}`,

@@ -19,6 +19,7 @@ import { paymentScheduleFile, taxFile } from '../payment/schema.ts';
 import { phaseFile } from '../phase/schema.ts';
 import { instalmentPeriods, serviceTerms } from '../rules.ts';
 import { servicesFile } from '../service/schema.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const title = z.string().trim().min(1).max(200);
 
@@ -43,7 +44,7 @@ export const contractFile = z.strictObject({
   titleZh: title.optional(),
   from: z.iso.date(),
   to: z.iso.date(),
-  timeZone: timeZone.default('Asia/Shanghai'),
+  timeZone: timeZone.default(defaultTimeZone),
   periods: z.enum(['contract', 'calendar']).optional(),
   annualFee: money.optional(),
   instalments: z.enum(instalmentPeriods).optional(),

@@ -3,8 +3,8 @@ import type { FieldFault } from '../../errors.ts';
 import { duplicateFaults } from '../../input/pairs.ts';
 import { itemsOf, memberOf, type Salvaged, salvage } from '../../input/salvage.ts';
 import { levelFaults } from '../level/check.ts';
-import { dayBefore } from '../local-date.ts';
 import { phaseFile, tiers } from './schema.ts';
+import { addDays } from '../../time/dates.ts';
 
 const fields = phaseFile.partial();
 type ReadPhase = Salvaged<ReturnType<typeof fields.parse>>['fields'];
@@ -45,7 +45,7 @@ const overlap = (a: ReadPhase, b: ReadPhase, path: string): FieldFault[] => {
   const remedy =
     first.from === second.from
       ? msg('contract.separatePhases')
-      : msg('contract.endPhase', { name: early.name ?? '', date: dayBefore(late.from) });
+      : msg('contract.endPhase', { name: early.name ?? '', date: addDays(late.from, -1) });
 
   const message = msg('contract.phasesOverlap', {
     a: a.name ?? '',

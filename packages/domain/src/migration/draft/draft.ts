@@ -25,6 +25,7 @@ import { planName } from './plan-name.ts';
 import { renderDraft } from './render.ts';
 import { sheetNotes } from './sheets.ts';
 import { type DraftTable, draftTable, guesses } from './table.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export type Draft = {
   /** With every column written out. `tables` is empty where nothing fits: then the text is no plan yet. */
@@ -110,7 +111,7 @@ const hasZeroDates = ({ columns }: TablePlan): boolean =>
 /** Matches tables and columns by name. Uncertain matches are left unmapped, with a comment. */
 export const draftPlan = (source: SchemaInfo, target: SchemaInfo, asked: DraftOptions = {}): Draft => {
   const options = forTarget(asked, target);
-  const sides = { source, target, zone: options.timeZone ?? 'Asia/Shanghai' };
+  const sides = { source, target, zone: options.timeZone ?? defaultTimeZone };
   const { drafted, open } = draftTables(sides, options);
   const sorted = inLoadOrder(drafted, target);
   const tables = sorted.map(({ table }) => table);

@@ -23,6 +23,7 @@ import { draftExistingRows } from './existing-rows.ts';
 import { cutoverGates, type DraftOptions, forTarget, frameOf, loadGates } from './frame.ts';
 import { sheetNotes } from './sheets.ts';
 import { unmappedExclusions } from './unmapped.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** `text`: a plan in YAML or JSON that may leave out everything except its tables. */
 export type MappingFile = { text: string; parameters?: Readonly<Record<string, string>> };
@@ -88,7 +89,7 @@ export const draftFromMapping = (
   const faults = substitute(doc, head.data.parameters ?? {}, parameters);
   if (faults.length > 0) return refused(faults);
   const written = mappingHead.parse(doc.toJS());
-  const zone = options.timeZone ?? written.source?.timeZone ?? 'Asia/Shanghai';
+  const zone = options.timeZone ?? written.source?.timeZone ?? defaultTimeZone;
   const given = { ...options.source, sheets: { ...written.source?.sheets, ...options.source?.sheets } };
   const frame = frameOf({ ...options, source: given, name: options.name ?? written.name }, source, zone);
   const customer = {

@@ -1,6 +1,5 @@
 /** Keeps each site's patch deadlines, and one ticket for all that are open. */
 
-import { localDate } from '@perennial/domain/contract/local-date';
 import { textHash } from '@perennial/domain/hash/text';
 import type { Site } from '@perennial/domain/register/schema';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
@@ -17,6 +16,7 @@ import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
 import type { PatchStatus } from '../records.ts';
 import { isNamed, nextExposures, type Vulnerability } from '../rules/exposure.ts';
 import { type Assessment, assess, releasesAt } from './assess.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 const trackTicket = async (
   deps: UseCaseDeps,
@@ -54,7 +54,7 @@ const trackTicket = async (
     ...vulnerabilities.find((one) => isNamed(one, advisory)),
   }));
   const lines = found.map(
-    ({ advisory, dueAt, summary = '' }) => `${localDate(site.timeZone, dueAt)} ${advisory} ${summary}`,
+    ({ advisory, dueAt, summary = '' }) => `${dateAt(site.timeZone, dueAt)} ${advisory} ${summary}`,
   );
   const text: Text = (t) => t('patch.text', { site: site.name });
   if (ticket !== undefined)

@@ -1,5 +1,4 @@
 import { contractName } from '@perennial/compose/contract-title';
-import { timeText } from '@perennial/compose/summary/words';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { notify } from '@perennial/store/delivery/notify';
@@ -11,6 +10,7 @@ import { amendmentMessages } from '../messages.ts';
 import { type Applied, appliedAmendment } from '../queries/amendment.ts';
 import { requestAcknowledgement } from './request.ts';
 import { withdrawNeedless } from './withdraw.ts';
+import { timeText } from '@perennial/messages/format/time';
 
 type Deps = Pick<JobDeps, 'store' | 'client' | 'wake' | 'now' | 'consoleUrl'>;
 

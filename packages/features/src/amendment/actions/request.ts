@@ -1,5 +1,4 @@
 import { contractName } from '@perennial/compose/contract-title';
-import { timeText } from '@perennial/compose/summary/words';
 import { policies } from '@perennial/domain/approval/policies';
 import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -11,6 +10,7 @@ import type { UseCaseDeps } from '../../deps.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
 import { amendmentMessages } from '../messages.ts';
 import type { Applied } from '../queries/amendment.ts';
+import { timeText } from '@perennial/messages/format/time';
 
 const partsOf = (amendment: Applied, locale: Locale): SummaryParts => {
   const { contract, effectiveFrom } = amendment;

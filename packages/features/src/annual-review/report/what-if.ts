@@ -1,13 +1,13 @@
 /** A what-if as table rows, shared by the printed review, the console and the CLI. */
 
 import { ticketFigureText, withCoverage } from '@perennial/compose/coverage';
-import { formatDuration } from '@perennial/compose/duration';
 import type { Coverage } from '@perennial/domain/coverage/rules';
 import { percentText } from '@perennial/domain/metrics/percent';
 import { labelOrId } from '@perennial/messages/labels';
-import { amountText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';
 import { annualMessages } from '../messages.ts';
+import { amountText } from '@perennial/messages/format/money';
+import { formatDuration } from '@perennial/messages/format/duration';
 
 type Line = {
   target: { ms?: number | undefined; workingDays?: number | undefined };

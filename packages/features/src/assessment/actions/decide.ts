@@ -1,7 +1,6 @@
 /** The customer's decision on a recommendation, and the improvement action that an accepted one becomes. */
 
 import { dayMs } from '@perennial/domain/calendar/dates';
-import { localDate } from '@perennial/domain/contract/local-date';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
@@ -10,6 +9,7 @@ import type { UseCaseDeps } from '../../deps.ts';
 import { assessmentMessages } from '../messages.ts';
 import type { DecisionRequest } from '../model.ts';
 import { type Assessment, decisionOn } from '../rules.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
 
@@ -38,7 +38,7 @@ export const openActions = async (
         openedBy: by,
         what,
         because: `${finding.title}: ${finding.observation}`.slice(0, 500).toWellFormed(),
-        dueOn: localDate(timeZone, at + finding.withinDays * dayMs),
+        dueOn: dateAt(timeZone, at + finding.withinDays * dayMs),
       }));
     const linked = await store.assessments.update(scope, no, (old) => {
       const decision = decisionOn(old.decisions, n);

@@ -14,6 +14,7 @@ import type { AssessmentChange, AssessmentOrder } from '../model.ts';
 import { assessmentText } from '../rules/report.ts';
 import { type Assessment, topicsOf } from '../rules.ts';
 import { siteFiguresOf } from './figures.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
 
@@ -71,7 +72,7 @@ export const openAssessment = async (
     siteName: site.name,
     timeZone: site.timeZone,
     currency: currencyOf(contract),
-    customerName: (await store.registers.get(scope, 'customers', customer))?.name ?? customer,
+    customerName: await registeredName(store, scope, 'customers', customer),
     figures: await siteFiguresOf(store, scope, site, period),
     topics: topicsOf(kind).map((id) => ({ id })),
     findings: [],

@@ -1,4 +1,3 @@
-import { localDate } from '@perennial/domain/contract/local-date';
 import { oneLine } from '@perennial/domain/text/rules';
 import type { Locale } from '@perennial/messages/translate';
 import type { Block, Cell, Letterhead, PrintedDocument, Rich } from '@perennial/report-layout/page/model';
@@ -6,6 +5,8 @@ import { emptyText, linesOr, summaryOf } from '@perennial/report-layout/page/sec
 import { type SignedItem, signaturesSection } from '@perennial/report-layout/page/signatures';
 import { assessmentMessages, figureText } from '../messages.ts';
 import { type Assessment, type Finding, figuresOf, paybackMonths, siteFigures, totalsOf } from '../rules.ts';
+import { dateAt } from '@perennial/domain/time/dates';
+import { amountText } from '@perennial/messages/format/money';
 
 const tones = { good: 'good', fair: 'open', poor: 'bad', low: 'good', medium: 'open', high: 'bad' } as const;
 
@@ -17,15 +18,8 @@ export const assessmentDocument = (
 ): PrintedDocument => {
   const t = assessmentMessages(lang);
   const { no, kind, state, topics, findings, signature } = of;
-  const currency = new Intl.NumberFormat(lang, {
-    style: 'currency',
-    currency: of.currency,
-    currencyDisplay: of.currency === 'CNY' ? 'narrowSymbol' : 'symbol',
-    trailingZeroDisplay: 'stripIfInteger',
-  });
-  const money = (minor: number): string =>
-    currency.format(minor / 10 ** (currency.resolvedOptions().maximumFractionDigits ?? 2));
-  const day = (at: number): string => localDate(of.timeZone, at);
+  const money = (minor: number): string => amountText(minor, of.currency, lang);
+  const day = (at: number): string => dateAt(of.timeZone, at);
   const amounts = (one: Pick<Finding, 'cost' | 'annualBenefit'>): [string, string, string] => {
     const n = paybackMonths(one);
     return [money(one.cost), money(one.annualBenefit), n === null ? '–' : t('months', { n })];

@@ -1,6 +1,5 @@
 /** Computes metrics at a site, by the mapping that applies to it. */
 
-import { localDate } from '@perennial/domain/contract/local-date';
 import { invalidField, notFound } from '@perennial/domain/errors';
 import type { QueryBatch, RunQueries } from '@perennial/domain/probe/batch';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
@@ -29,6 +28,7 @@ import {
   type Results,
   type View,
 } from '../rules.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 export type QueryDeps = { store: Store; now: () => number; runQueries: RunQueries };
 
@@ -55,7 +55,7 @@ export const findSite = async (store: Store, { customer, ...wide }: Scope, id: s
 };
 
 export const settingOf = (site: Site, period: string, now: number): Setting => {
-  const today = localDate(site.timeZone, now);
+  const today = dateAt(site.timeZone, now);
   const { from, to } = daysOf(period, today) ?? { from: today, to: today };
   if (from > today) throw invalidField('/period', 'future', msg('bi.periodFuture', { today }));
   const days = { from, to: to.localeCompare(today) < 0 ? to : today };

@@ -1,6 +1,5 @@
 /** A dashboard's report on paper. */
 
-import { localAt } from '@perennial/domain/calendar/zone';
 import type { Locale } from '@perennial/messages/translate';
 import type { Block, Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
 import { caveat, failure, summaryOf } from '@perennial/report-layout/page/sections';
@@ -15,6 +14,7 @@ import {
   valueText,
 } from '../messages.ts';
 import { biLimits, type Chart, type DashboardReport, type Figure, meetsTarget, metricOf } from '../rules.ts';
+import { minuteText } from '@perennial/messages/format/time';
 
 const barsShown = 24;
 
@@ -90,7 +90,7 @@ export const factsOf = (
     [t('filters'), filtersText(t, filters) || '–'],
     [
       t('takenAt'),
-      `${new Date(localAt(timeZone, at)).toISOString().slice(0, 16).replace('T', ' ')} ${timeZone}`,
+      `${minuteText(at, timeZone)} ${timeZone}`,
     ],
     [t('mapping'), mapping ? `${mapping.id} v${mapping.version} · ${mapping.currency}` : '–'],
   ];

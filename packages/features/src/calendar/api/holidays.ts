@@ -1,7 +1,6 @@
 import { existingDate } from '@perennial/domain/calendar/holiday-set/schema';
 import { holidaySets } from '@perennial/domain/calendar/rules';
 import type { CalendarFile } from '@perennial/domain/calendar/schema';
-import { localDate } from '@perennial/domain/contract/local-date';
 import { DomainError } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { webUrl } from '@perennial/domain/input/web-url';
@@ -18,6 +17,7 @@ import { findCalendar } from './find.ts';
 import { nextYears } from './holidays/next-years.ts';
 import { readHolidayFile } from './holidays/read.ts';
 import { holidayResultSchema } from './responses.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 const text = z.string().trim().min(1).max(200);
 const query = z
@@ -76,7 +76,7 @@ export const importHolidaysRoute: Routes = (app, { store }) => {
         throw new DomainError('request.unsupportedMedia', msg('holidays.contentType', { type }));
       const calendar = await findCalendar(store, scope, c.req.param('id'));
       const { file, set } = setIn(await store.calendars.file(scope, calendar.id), calendar.id, asked);
-      const today = localDate(calendar.spec.tz, now);
+      const today = dateAt(calendar.spec.tz, now);
       const source = {
         title: title ?? `Imported on ${today}`,
         issuer: issuer ?? scope.actor.id,

@@ -1,9 +1,9 @@
 import { dayMs } from '@perennial/domain/calendar/dates';
-import { localDate } from '@perennial/domain/contract/local-date';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import { capacityLimits, type Sample } from '../rules.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
-export const dayAt = (timeZone: string, at: number): number => Date.parse(localDate(timeZone, at)) / dayMs;
+export const dayAt = (timeZone: string, at: number): number => Date.parse(dateAt(timeZone, at)) / dayMs;
 
 const higher = (a: number | undefined, b: number | undefined): number | undefined =>
   a === undefined || b === undefined ? (a ?? b) : Math.max(a, b);

@@ -5,7 +5,6 @@ import { refusalOfStep, stepsFrom } from '@perennial/domain/change/machine';
 import { changePolicyOf, changeRefusals } from '@perennial/domain/change/rules';
 import { changeStepBodies } from '@perennial/domain/change/schema';
 import { DomainError } from '@perennial/domain/errors';
-import { siteName } from '@perennial/feature-kit/gate/facts';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
@@ -14,6 +13,7 @@ import { requirePerson } from '../../approval/api/index.ts';
 import { findChange, findOwnChange, tag } from './find.ts';
 import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 export const approveChangeRoute: Routes = (app, { store, wake }) => {
   route(app, {
@@ -46,7 +46,7 @@ export const approveChangeRoute: Routes = (app, { store, wake }) => {
           },
         );
       const policy = policies[changePolicyOf(record)];
-      const sites = await Promise.all(record.sites.map((id) => siteName(store, scope, id)));
+      const sites = await Promise.all(record.sites.map((id) => registeredName(store, scope, 'sites', id)));
       // Two at once find the same approval open: the change follows it, whoever asked first.
       await requestSignature({ store, wake }, scope, {
         tenant,

@@ -14,6 +14,7 @@ import { act } from './act.ts';
 import { addressOf, type Chat, refOf, scopeOf } from './chat.ts';
 import { loadChat } from './load.ts';
 import { trackUnfinished } from './unfinished.ts';
+import { localName } from '@perennial/messages/format/name';
 
 const sitesOf = async (
   { store: { registers } }: InboundDeps,
@@ -33,7 +34,7 @@ const sitesOf = async (
       .filter(({ id }) => site.modules.length === 0 || site.modules.includes(id))
       .map(({ id, name, nameZh = name, shortNames = [] }) => ({
         id,
-        label: chat.locale === 'en' ? name : nameZh,
+        label: localName({ name, nameZh }, chat.locale),
         names: [name, nameZh, ...shortNames],
       })),
   }));

@@ -1,4 +1,3 @@
-import { formatDeadline } from '@perennial/compose/format';
 import {
   type Anomaly,
   anomalyKinds,
@@ -9,6 +8,7 @@ import {
 } from '@perennial/domain/collector/rules';
 import type { Locale } from '@perennial/messages/translate';
 import { collectorMessages } from '../messages.ts';
+import { formatDeadline } from '@perennial/messages/format/time';
 
 const anomalyText = (
   { kind, since, count = 0, session, idleTransactionAt }: Anomaly,

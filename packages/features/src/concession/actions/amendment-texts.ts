@@ -2,8 +2,6 @@
 
 import { type DiffContext, diffRows } from '@perennial/compose/contract-diff/rows';
 import { contractName } from '@perennial/compose/contract-title';
-import { formatInstant } from '@perennial/compose/format';
-import { listOf, timeText } from '@perennial/compose/summary/words';
 import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
 import type { Change } from '@perennial/domain/audit/rules';
 import type { Clause } from '@perennial/domain/concession/weakened';
@@ -15,12 +13,14 @@ import { dateAt } from '@perennial/domain/time/dates';
 import { concessionMessages } from '@perennial/messages/concession';
 import { contractSummaryMessages } from '@perennial/messages/contract-summary';
 import { labelOrId } from '@perennial/messages/labels';
-import { amountText } from '@perennial/messages/money';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import type { VersionInForce } from '@perennial/store/contract/history';
 import { textsOf } from './texts.ts';
+import { amountText } from '@perennial/messages/format/money';
+import { formatInstant, timeText } from '@perennial/messages/format/time';
+import { listText } from '@perennial/messages/format/name';
 
 export type Breach = { ticket: string; clock: string };
 
@@ -69,7 +69,7 @@ const wordsOf = (amendment: Amendment, locale: Locale, { withDetails = false } =
           next: amountText(earned.next, currency, locale),
         }),
       breaches.length > 0 &&
-        t('breaches', { amount: amountText(credits, oldCurrency, locale), list: listOf(withdrawn, locale) }),
+        t('breaches', { amount: amountText(credits, oldCurrency, locale), list: listText(withdrawn, locale) }),
     ],
   };
 };

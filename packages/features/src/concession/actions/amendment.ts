@@ -28,6 +28,7 @@ import { hooks } from '../../registry/hooks.ts';
 import { targetsOf } from '../../sla/actions/targets.ts';
 import type { Store } from '../../store.ts';
 import { type Amendment, amendmentTexts, type Breach } from './amendment-texts.ts';
+import { localName } from '@perennial/messages/format/name';
 
 export type Proposal = {
   contract: Contract;
@@ -102,7 +103,7 @@ const namesOf = async (store: Store, scope: Scope): Promise<DiffContext['nameOf'
   };
   return (register, id, locale) => {
     const row = rows[register].find((one) => one.id === id);
-    return (locale === 'zh-CN' && row && 'nameZh' in row && row.nameZh) || row?.name;
+    return row && localName(row, locale);
   };
 };
 

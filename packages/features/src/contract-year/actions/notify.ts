@@ -7,6 +7,7 @@ import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { Notice } from '../rules/advance.ts';
 import type { ContractYear } from '../rules.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 /** An escalation goes to the person that the contract names, else to the owner's manager, else to the leads. */
 export const noticeDeliveries = async (
@@ -16,7 +17,7 @@ export const noticeDeliveries = async (
   notices: readonly Notice[],
 ): Promise<Delivery[]> => {
   if (notices.length === 0) return [];
-  const customerName = (await store.registers.get(scope, 'customers', customer))?.name ?? customer;
+  const customerName = await registeredName(store, scope, 'customers', customer);
   const titled = (await store.contracts.get(scope, contract)) ?? {};
   const all = notices.map(async ({ kind, at, obligation }) => {
     const owner = obligation.owner ? await store.registers.get(scope, 'people', obligation.owner) : undefined;

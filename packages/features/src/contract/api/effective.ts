@@ -1,10 +1,10 @@
 /** From when an amendment holds. */
 import { dayMs, dayOf } from '@perennial/domain/calendar/dates';
 import { instantOf } from '@perennial/domain/calendar/zone';
-import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
+import { dateAt } from '@perennial/domain/time/dates';
 
 type Dates = Pick<Contract, 'from' | 'to' | 'timeZone'>;
 
@@ -24,7 +24,7 @@ export const effectiveFromOf = (
   const start = midnight(timeZone, from);
   if (asked === undefined) return isFirst ? start : Math.max(now, start);
   const at = dayOf(asked) === undefined ? Date.parse(asked) : midnight(timeZone, asked);
-  const date = localDate(timeZone, at);
+  const date = dateAt(timeZone, at);
   if (from <= date && date <= to) return at;
   const message = msg('contract.effectiveOutside', { from, to });
   throw invalid([{ path: '/effectiveFrom', code: 'outside', ...message }]);

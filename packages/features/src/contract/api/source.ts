@@ -1,7 +1,6 @@
 /** Contracts as files to edit and apply. */
 
 import { checkContract } from '@perennial/domain/contract/check';
-import { localDate } from '@perennial/domain/contract/local-date';
 import { standardContract } from '@perennial/domain/contract/standard';
 import { writableFile } from '@perennial/domain/contract/writable';
 import { model } from '@perennial/service-kit/response';
@@ -10,6 +9,8 @@ import { draftOf, latestTerms } from '@perennial/store/contract/history';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { findContract } from './find.ts';
+import { dateAt } from '@perennial/domain/time/dates';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export const contractSourceSchema = model('ContractSource', {
   version: z.number().describe('Send it as `basedOn` when you apply the file'),
@@ -42,8 +43,8 @@ export const contractSourceRoutes: Routes = (app, { store, now }) => {
     tag: 'Contracts',
     response: contractSourceSchema,
     handle: async (c, { respond }) => {
-      const timeZone = (await store.calendars.list(c.var.scope))[0]?.spec.tz ?? 'Asia/Shanghai';
-      const from = localDate(timeZone, now());
+      const timeZone = (await store.calendars.list(c.var.scope))[0]?.spec.tz ?? defaultTimeZone;
+      const from = dateAt(timeZone, now());
       const checked = checkContract(standardContract({ customer: 'x', customerName: 'x', from, timeZone }));
       if ('errors' in checked) throw new Error('the standard contract is invalid');
       const {

@@ -8,7 +8,6 @@ import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { Summary } from '@perennial/domain/signature/rules';
-import { siteName } from '@perennial/feature-kit/gate/facts';
 import { type Decision, followGate } from '@perennial/feature-kit/gate/follow';
 import type { Locale } from '@perennial/messages/translate';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
@@ -20,6 +19,7 @@ import { chargeFor, contractToCharge } from '../../statement/actions/price.ts';
 import { customizationMessages } from '../messages.ts';
 import { type Customization, customizationSubject } from '../rules.ts';
 import { acceptanceSummary, estimateSummary, priceLines } from '../summary.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'>;
 
@@ -144,7 +144,7 @@ const followPart = async (
     ].join('\n');
   const summary = async (): Promise<Summary> => {
     const cost = await costOfWork(deps.store, scope, drawOf(record));
-    const facts = { no, title, description, estimate, cost, site: await siteName(deps.store, scope, site) };
+    const facts = { no, title, description, estimate, cost, site: await registeredName(deps.store, scope, 'sites', site) };
     return part === 'estimate' ? estimateSummary(facts) : acceptanceSummary(facts, submitted);
   };
   const draft = async (): Promise<ApprovalDraft> => ({

@@ -1,6 +1,5 @@
 /** Opens the ticket of a diagnosis. Its description is the customer's too, so the evidence stays in the diagnosis. */
 
-import { formatDeadline } from '@perennial/compose/format';
 import { type Severity, severities } from '@perennial/domain/chat/rules';
 import { type Diagnosis, suggestedClass, verdictOf } from '@perennial/domain/diagnosis/rules';
 import { DomainError } from '@perennial/domain/errors';
@@ -15,6 +14,8 @@ import { receiveInbound } from '../../inbound/actions/receive.ts';
 import { senderOf } from '../../people/actions/sender-of.ts';
 import { placeOf } from '../../ticket/actions/gather-context.ts';
 import { diagnosisMessages } from '../messages.ts';
+import { formatDeadline } from '@perennial/messages/format/time';
+import { localName } from '@perennial/messages/format/name';
 
 type Request = { severity: Severity; text?: string | undefined; locale: Locale; at: number };
 
@@ -61,7 +62,7 @@ export const report = async (
     // The same for every user of the customer, so that one diagnosis opens one ticket.
     from: { address: `diagnosis/${id}`, name, verified: true, identity },
     subject: t('diagnosis.title', {
-      module: locale === 'en' ? module.name : (module.nameZh ?? module.name),
+      module: localName(module, locale),
       symptom: note ? oneLine(note, 60) : what,
     }),
     text: [what, note, text].filter(Boolean).join('\n'),

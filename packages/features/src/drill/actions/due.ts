@@ -1,13 +1,13 @@
 /** Requests the drills that are due, and escalates the overdue ones. */
 
 import { dayMs } from '@perennial/domain/calendar/dates';
-import { localDate } from '@perennial/domain/contract/local-date';
 import { DomainError } from '@perennial/domain/errors';
 import type { BackupPolicy } from '../../backup-policy/records.ts';
 import { drillDueAt } from '../../backup-policy/rules/status.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endFindingTicket, openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
 import { requestDrill } from './request.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 /** Time for the customer to approve the drill, and for the vendor to repeat one that failed. */
 const graceMs = 14 * dayMs;
@@ -33,7 +33,7 @@ export const trackDrills = async (deps: UseCaseDeps, policy: BackupPolicy): Prom
       lines.push(error.message);
     });
   if (lines.length === 0 && now() < dueAt + graceMs) return;
-  const words = { site: site.name, date: localDate(site.timeZone, dueAt) };
+  const words = { site: site.name, date: dateAt(site.timeZone, dueAt) };
   await openFindingTicket(deps, scope, {
     key: `${fingerprint}/${dueAt}`,
     fingerprint,

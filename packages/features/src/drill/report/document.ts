@@ -1,4 +1,3 @@
-import { formatDuration } from '@perennial/compose/duration';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { msOf } from '@perennial/domain/contract/duration/parse';
@@ -11,6 +10,7 @@ import { recoveryTexts } from '../../protection/messages.ts';
 import type { DrillReport } from '../records.ts';
 import { comparisonText } from '../rules/comparison-text.ts';
 import { type Outcome, shownState } from '../rules.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
 
 const tones: Record<Outcome | 'limited', Tone> = {
   passed: 'good',

@@ -5,12 +5,12 @@ import { DomainError } from '@perennial/domain/errors';
 import { costOf } from '@perennial/domain/recalculation/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import { moneyText } from '@perennial/messages/money';
 import { recalculationMessages } from '@perennial/messages/recalculation';
 import type { Locale } from '@perennial/messages/translate';
 import { startOf } from '@perennial/store/contract/effective';
 import { requestConcession } from '../../concession/actions/request.ts';
 import type { UseCaseDeps } from '../../deps.ts';
+import { signedAmountText } from '@perennial/messages/format/money';
 
 /** Asks the customer's owner to sign the oldest recalculation that costs them more. The vendor may also let it rest. */
 export const requestRecalculation = async (
@@ -32,7 +32,7 @@ export const requestRecalculation = async (
   const textIn = (locale: Locale): string =>
     recalculationMessages(locale)('statement', {
       id,
-      cost: moneyText(amount, currency, locale),
+      cost: signedAmountText(amount, currency, locale),
       lines: recalculationLines({ currency, lines, signedAt: at }, locale).join('\n'),
     });
   return requestConcession(deps, scope, {

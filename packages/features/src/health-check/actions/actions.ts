@@ -1,7 +1,6 @@
 /** Turns a finding into a ticket or an improvement action, and records what a tuning action achieved. */
 
 import { dayMs } from '@perennial/domain/calendar/dates';
-import { localDate } from '@perennial/domain/contract/local-date';
 import { invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
@@ -14,6 +13,7 @@ import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import type { ActionRequest } from '../model.ts';
 import type { FindingAction, HealthCheck } from '../rules.ts';
 import { monitoringOf } from './evidence.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 /** The mean response time since `from`, over a day at most. */
 const responseSince = async (
@@ -84,7 +84,7 @@ export const actOnFinding = async (
       owner,
       what: title.slice(0, 500),
       because: finding.slice(0, 500),
-      dueOn: request.dueOn ?? localDate(timeZone, now() + 30 * dayMs),
+      dueOn: request.dueOn ?? dateAt(timeZone, now() + 30 * dayMs),
       state: 'open',
       openedAt: now(),
       openedBy: scope.actor.id,

@@ -1,7 +1,6 @@
 /** Runs a checklist at one site. */
 
 import { noConnection, notSigned } from '@perennial/connectors/gateway/check';
-import { localDate } from '@perennial/domain/contract/local-date';
 import { siteVersions } from '@perennial/domain/fleet/versions';
 import { builtInOf, slowQueries } from '@perennial/domain/probe/built-in-queries';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -28,6 +27,7 @@ import {
 import { judgeSlowQueries } from '../rules/slow-queries.ts';
 import type { ChecklistItem, HealthCheck, ItemResult, SiteResult } from '../rules.ts';
 import { monitoringOf } from './evidence.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 /** Missing set-up is reported as a note, which every language can show, in place of the probe's English error. */
 const withSetupNote = (verdict: Verdict): Verdict => {
@@ -102,7 +102,7 @@ export const checkSite = async (
         });
         if (builtInOf(probe) === slowQueries) {
           const counters = before.find((one) => one.id === item.id && one.counters)?.counters;
-          return judgeSlowQueries(item, result, localDate(check.timeZone, now()), counters);
+          return judgeSlowQueries(item, result, dateAt(check.timeZone, now()), counters);
         }
         return item.kind === 'table-growth'
           ? judgeTableGrowth(item, result, before.find((one) => one.id === item.id && one.sizes)?.sizes)

@@ -2,7 +2,6 @@
 
 import type { Job } from '@perennial/domain/background/rules';
 import { dayMs } from '@perennial/domain/calendar/dates';
-import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { prevailing } from '@perennial/domain/contract/sites';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
@@ -13,6 +12,7 @@ import { healthCheckMessages } from '../messages.ts';
 import { lastDue } from '../rules/due.ts';
 import type { HealthCheckPlan } from '../rules.ts';
 import { openHealthCheck } from './open.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'logger'>;
 
@@ -45,7 +45,7 @@ const escalateIfMissed = async (deps: Deps, plan: HealthCheckPlan): Promise<void
     ({ key, openedAt, partial }) => !partial && (key === `due/${due}` || openedAt >= due),
   );
   if (checks.some(({ state }) => state === 'sent')) return;
-  const words = { contract, date: localDate(timeZone, due), days: graceDays, no: checks[0]?.no ?? '' };
+  const words = { contract, date: dateAt(timeZone, due), days: graceDays, no: checks[0]?.no ?? '' };
   const deliveries = notify({
     id: `health-check-missed/${tenant}/${contract}/${due}`,
     tenant,

@@ -9,6 +9,7 @@ import { sitesOf } from '../../capacity/actions/collect.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { defaultPlan } from '../rules/checklist.ts';
 import type { HealthCheck } from '../rules.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 const periodDays = { week: 7, month: 30, quarter: 91 };
 
@@ -45,7 +46,7 @@ export const openHealthCheck = async (
   if (all.length === 0) throw invalidField('/contract', 'noSites', msg('healthCheck.noSites', { customer }));
   const sites = all.filter((site) => asked?.includes(site) ?? true);
   const { every, checklist } = (await store.healthCheckPlans.get(scope, contract)) ?? defaultPlan;
-  const customerName = (await store.registers.get(scope, 'customers', customer))?.name ?? customer;
+  const customerName = await registeredName(store, scope, 'customers', customer);
   const openedAt = now();
   return store.healthChecks.create(
     scope,

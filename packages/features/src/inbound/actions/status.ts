@@ -1,6 +1,5 @@
 /** A customer's tickets with their state and next due time, for channels that answer a status request. */
 
-import { formatDeadline } from '@perennial/compose/format';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { firstDeadline } from '@perennial/domain/ticket/open';
@@ -10,6 +9,7 @@ import { label, labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import type { Store } from '../../store.ts';
+import { formatDeadline } from '@perennial/messages/format/time';
 
 export type TicketStatus = Pick<TicketRecord, 'no' | 'title' | 'level' | 'state'> & {
   timeZone: string;

@@ -15,6 +15,7 @@ import { correctTicket } from '../../ticket/actions/correct.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
 import { choicesOf } from '../../ticket/queries/choices.ts';
 import { isRefusal } from '../actions/deps.ts';
+import { localName } from '@perennial/messages/format/name';
 
 type Field = 'site' | 'module' | 'impact';
 export type Answer = { field: Field; value: string; label: string; body: Correction };
@@ -31,11 +32,11 @@ export const answersFor = async (
   const all: Answer[] = [
     ...sites.map(({ id, name }): Answer => ({ field: 'site', value: id, label: name, body: { site: id } })),
     ...modulesAt(ticket.site).map(
-      ({ id, name, nameZh = name }): Answer => ({
+      (module): Answer => ({
         field: 'module',
-        value: id,
-        label: locale === 'en' ? name : nameZh,
-        body: { module: id },
+        value: module.id,
+        label: localName(module, locale),
+        body: { module: module.id },
       }),
     ),
     ...impactAnswers

@@ -15,6 +15,7 @@ import { allRecordTypes } from '../../record-types.ts';
 import { hooks } from '../../registry/hooks.ts';
 import { type InboxView, type Ranked, snoozeEnd, urgencyOf } from '../rules.ts';
 import { platformWork } from './platform-work.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export type InboxFilter = {
   view: InboxView;
@@ -119,7 +120,7 @@ export const inboxItems = async (
 ): Promise<Iterable<Item>> => {
   const { store, scope, now } = reading;
   const person = view === 'mine' || view === 'snoozed' ? scope.actor.id : undefined;
-  const through = dateAt('Asia/Shanghai', now + days * dayMs);
+  const through = dateAt(defaultTimeZone, now + days * dayMs);
   const query = { ...reading, person, through, customer: scope.customer ?? filter.customer };
   const [marks, ...found] = await Promise.all([
     person === undefined ? undefined : store.inboxMarks.of(scope),

@@ -1,4 +1,3 @@
-import { contractTitle as titleOf } from '@perennial/compose/contract-title';
 import { may } from '@perennial/domain/access/policy';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { StoredRecord } from '@perennial/domain/record/define';
@@ -12,6 +11,7 @@ import { hooks } from '../../registry/hooks.ts';
 import { lookupMessages } from '../messages.ts';
 import { type PlatformKind, platformEntry } from './platform-entry.ts';
 import { numberedKinds } from './reads.ts';
+import { localTitle } from '@perennial/messages/format/name';
 
 /** The newest matches of each type that has numbers. */
 export const findRecords = async (
@@ -79,7 +79,7 @@ const findContracts = async ({ store, scope, locale }: Reading, query: LookupQue
 };
 
 export const contractTitle = (contract: Pick<Contract, 'title' | 'titleZh'>, locale: Locale): string =>
-  titleOf(contract, locale) ?? lookupMessages(locale)('contract');
+  localTitle(contract, locale) ?? lookupMessages(locale)('contract');
 
 const findReleases = async ({ store, scope, locale }: Reading): Promise<Entry[]> =>
   (may(scope, 'release.read') ? await store.releases.list(scope) : []).map(({ product, version, title }) =>

@@ -6,13 +6,13 @@ import { DomainError } from '@perennial/domain/errors';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { RecordRef, Statement, Summary } from '@perennial/domain/signature/rules';
-import { siteName } from '@perennial/feature-kit/gate/facts';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import type { IntakeDeps } from '../../api-deps.ts';
 import { requirePerson } from '../../approval/api/index.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
 import { ruleError } from './find.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 export type ToSign = {
   /** `rows` or `risk`; with the record's hash it names the gate, so that the same thing is asked for once. */
@@ -76,7 +76,7 @@ export const signedFor = async (
     openedAt,
     title: title.slice(0, 200),
     statement,
-    summary: summaryAt(await siteName(deps.store, scope, site)),
+    summary: summaryAt(await registeredName(deps.store, scope, 'sites', site)),
     policy: policies[policy],
     author: { id, name: await nameOf(deps.store, scope, id) },
   });

@@ -17,6 +17,7 @@ import { withIncidents } from '../rules/incidents.ts';
 import { availabilityOf, clip, overlay } from '../rules/intervals.ts';
 import { currentState, maintenanceIn, rangeOf, rangeQuery, siteOf, tag } from './read.ts';
 import { availabilityList, siteAvailabilitySchema, statusSchema } from './responses.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const listQuery = rangeQuery.extend({ customer: registerId.optional() });
 
@@ -87,7 +88,7 @@ export const availabilityRoutes: Routes = (app, deps) => {
       const [sites, zoneOf] = await Promise.all([sitesOf(store, scope), zonesOf(scope)]);
       const wanted = sites.filter((site) => (customer ?? site.customer) === site.customer);
       const rangeIn = (zone: string) => grantedRange(scope, asked, zone, now);
-      const range = rangeIn(wanted[0] ? zoneOf(wanted[0]) : 'Asia/Shanghai');
+      const range = rangeIn(wanted[0] ? zoneOf(wanted[0]) : defaultTimeZone);
       const found = await Promise.all(
         [...Map.groupBy(wanted, zoneOf)].map(([zone, some]) =>
           availabilityAt(store, scope, some, rangeIn(zone), { now }),

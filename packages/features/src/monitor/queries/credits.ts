@@ -2,7 +2,6 @@
 
 import { periodRange } from '@perennial/domain/attainment/period';
 import { availabilityClock } from '@perennial/domain/availability/rules';
-import { localDate } from '@perennial/domain/contract/local-date';
 import { periodAt } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Span } from '@perennial/domain/freeze/rules';
@@ -13,6 +12,7 @@ import { creditEntry } from '@perennial/store/credit/audit-entry';
 import { recompute } from '@perennial/store/credit/recompute';
 import type { BreachRow } from '@perennial/store/credit/stored';
 import type { KnownContracts } from '@perennial/store/ticket/known-contracts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 export type JudgedPeriod = {
   tenant: string;
@@ -40,7 +40,7 @@ export const noteAvailability =
   async ({ tenant, contract, site, period, overrunMs, availabilityPct }: JudgedPeriod): Promise<void> => {
     const { rows, transact, now } = store;
     const [dueAt, ticket] = [period.to - 1, `${availabilityClock}.${site}`];
-    const lastDay = localDate(contract.timeZone, dueAt);
+    const lastDay = dateAt(contract.timeZone, dueAt);
     const key = `${availabilityClock}/${tenant}/${site}/${lastDay}`;
     const first = await rows.breaches.findOne({ _id: key });
     const isSecond = first !== null && (await hasMoved(first, contract, contractOf));

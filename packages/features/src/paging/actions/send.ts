@@ -14,6 +14,7 @@ import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
+import { localName } from '@perennial/messages/format/name';
 
 export type PagingDeps = Omit<UseCaseDeps, 'wake'> & {
   senders: Record<Exclude<PageChannel, 'email'>, Channel>;
@@ -48,7 +49,7 @@ const textOf = async (
     link,
     now: now(),
     customerName: customer?.name ?? ticket.customer,
-    nameOf: () => (locale === 'zh-CN' && module?.nameZh) || module?.name,
+    nameOf: () => module && localName(module, locale),
     readers: contacts && replyReaders(contacts, ticket),
   });
 };

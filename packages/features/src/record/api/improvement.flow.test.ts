@@ -1,7 +1,7 @@
-import { localDate } from '@perennial/domain/contract/local-date';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSigners, type Signers } from '../../testing/signers.ts';
 import { aContract } from '../../testing/tenant.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 let t: Signers;
 beforeAll(async () => {
@@ -12,7 +12,7 @@ beforeAll(async () => {
 afterAll(() => t.close());
 
 /** Keys of the tests last a day: what is due today is overdue before they end. */
-const today = (): string => localDate('Asia/Shanghai', t.world.clock.now);
+const today = (): string => dateAt('Asia/Shanghai', t.world.clock.now);
 
 const body = (over: object = {}) => ({
   contract: aContract('acme').id,

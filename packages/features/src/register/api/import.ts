@@ -12,6 +12,7 @@ import { columnsOf } from './columns.ts';
 import type { ImportFile } from './import-file.ts';
 import { mergeRow } from './merge.ts';
 import { termOf, vocabularyOf } from './vocabulary.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Stores = Pick<Store, 'registers' | 'contracts' | 'calendars'>;
 
@@ -29,7 +30,7 @@ const zoneFinder = async (store: Stores, scope: Scope, register: RegisterName) =
   const sites = columnsOf(register).has('site') ? await rowsIn(store, scope, 'sites') : [];
   const { find } = vocabularyOf(sites.map(termOf));
   const zones = new Map(sites.map(({ id, timeZone }) => [id, timeZone]));
-  const vendorZone = (await store.calendars.list(scope))[0]?.spec.tz ?? 'Asia/Shanghai';
+  const vendorZone = (await store.calendars.list(scope))[0]?.spec.tz ?? defaultTimeZone;
   return (site: unknown): string =>
     zones.get((typeof site === 'string' && find(site)[0]) || '') ?? vendorZone;
 };

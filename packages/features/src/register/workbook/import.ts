@@ -20,6 +20,7 @@ import { readAsOf } from './read-as-of.ts';
 import { readContacts } from './read-contacts.ts';
 import { readContracts } from './read-contracts.ts';
 import { resolveNames } from './similar-names.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** One transaction must fit MongoDB's cache and its limit of 60 s. `entries` are contracts and dated payments. */
 const limits = { customers: 1_000, entries: 2_000 };
@@ -42,7 +43,7 @@ const runImport = async (deps: UseCaseDeps, scope: Scope, bytes: Uint8Array, opt
   if (groups.length > limits.customers) throw tooMany();
 
   const now = deps.now();
-  const timeZone = (await store.calendars.list(scope))[0]?.spec.tz ?? 'Asia/Shanghai';
+  const timeZone = (await store.calendars.list(scope))[0]?.spec.tz ?? defaultTimeZone;
   const dateOrder =
     options.dateOrder ??
     dateOrderOf(

@@ -2,11 +2,11 @@
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { msg } from '@perennial/messages/message';
-import { amountText } from '@perennial/messages/money';
 import type { ContractOrigin, DatedPayment, OpeningSum } from '../records.ts';
 import { isSame, mergeOutcome, pairUp } from './compare.ts';
 import { isCorrection, type Planning } from './planning.ts';
 import type { Paid } from './read-money.ts';
+import { amountText } from '@perennial/messages/format/money';
 
 const mark = '导入 / Imported';
 

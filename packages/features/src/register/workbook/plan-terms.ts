@@ -11,7 +11,6 @@ import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import type { Customer } from '@perennial/domain/register/schema';
 import type { PlanTerms } from '@perennial/domain/service-plan/rules';
 import { msg } from '@perennial/messages/message';
-import { amountText } from '@perennial/messages/money';
 import { startOf } from '@perennial/store/contract/effective';
 import { historyOf } from '@perennial/store/contract/history';
 import { fieldChanges } from '@perennial/store/register/changes-of';
@@ -25,6 +24,7 @@ import { isSame } from './compare.ts';
 import { mergeFields, type Planning } from './planning.ts';
 import { clausesFor, type Predecessor } from './predecessor.ts';
 import type { Row } from './read.ts';
+import { amountText } from '@perennial/messages/format/money';
 
 export type Wanted = {
   row: Row;

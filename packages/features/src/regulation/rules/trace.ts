@@ -4,6 +4,7 @@ import type { Site } from '@perennial/domain/register/schema';
 import { compareVersions } from '@perennial/domain/release/versions';
 import { openItemsOf } from '../../training/rules/affected.ts';
 import { type Regulation, type RegulationTrace, type SiteAdoption, warnDays } from '../rules.ts';
+import { startOfDay } from '@perennial/domain/time/china';
 
 /** As the registers are now. */
 export type RegulationFacts = {
@@ -20,7 +21,7 @@ export type RegulationFacts = {
 
 /** The first moment of the day in China, which has no daylight saving time. */
 export const dueAt = ({ effectiveOn }: Pick<Regulation, 'effectiveOn'>): number =>
-  Date.parse(`${effectiveOn}T00:00:00+08:00`);
+  startOfDay(effectiveOn);
 
 const adoptionOf = (
   { release, changes }: Regulation,

@@ -8,6 +8,7 @@ import { notify } from '@perennial/store/delivery/notify';
 import { accountManagers, changeRecipients, staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
 import type { ReminderDeps } from './deps.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Deps = ReminderDeps & { consoleUrl: string };
 type Writing = { deps: Deps; scope: Scope; notice: ChangeNotice; now: number };
@@ -23,7 +24,7 @@ const toContacts = async (
     ...notice.sites.map((id) => registers.get(scope, 'sites', id)),
   ]);
   if (!row) return [];
-  const timeZone = sites[0]?.timeZone ?? 'Asia/Shanghai';
+  const timeZone = sites[0]?.timeZone ?? defaultTimeZone;
   const named = { ...notice, sites: notice.sites.map((id, i) => sites[i]?.name ?? id) };
   const facts = { notice: named, timeZone, url: `${deps.consoleUrl}/changes?tab=notices` };
   return notify({

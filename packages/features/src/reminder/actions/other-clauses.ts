@@ -10,6 +10,7 @@ import { hashOf } from '@perennial/store/core/hash';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { ReminderDeps } from './deps.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 /** A reminder that fell due during an outage is still sent for this many days. */
 const catchUpDays = 6;
@@ -40,7 +41,7 @@ const remindOf = async (deps: ReminderDeps, tenant: string, id: string): Promise
     const date = reminder && nextReminder(reminder, addDays(dateAt(timeZone, now), -catchUpDays));
     if (!date || now < instantOn(timeZone, date, sendingHour) || (reminder.every && date > contract.to))
       continue;
-    const name = (await store.registers.get(scope, 'customers', customer))?.name ?? customer;
+    const name = await registeredName(store, scope, 'customers', customer);
     const deliveries = notify({
       id: `clause/${tenant}/${id}/${hashOf({ title })}/${date}`,
       tenant,

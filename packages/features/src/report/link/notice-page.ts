@@ -4,6 +4,7 @@ import { linkMessages } from '@perennial/messages/personal-link';
 import { html } from 'hono/html';
 import type { Holder } from '../../personal-link/holder.ts';
 import type { Visit } from '../../personal-link/route.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export const noticePage = async (
   { c, deps: { store, now }, form, path, formPath, show }: Visit,
@@ -19,7 +20,7 @@ export const noticePage = async (
   }
   const sites = await Promise.all(notice.sites.map((id) => store.registers.get(scope, 'sites', id)));
   const named = { ...notice, sites: notice.sites.map((id, i) => sites[i]?.name ?? id) };
-  const facts = noticeFacts({ notice: named, timeZone: sites[0]?.timeZone ?? 'Asia/Shanghai' }, locale);
+  const facts = noticeFacts({ notice: named, timeZone: sites[0]?.timeZone ?? defaultTimeZone }, locale);
   const rows = (['sites', 'impact', 'start'] as const).map(
     (key) => html`<dt>${t(`notice.${key}`)}</dt><dd class="written">${facts[key]}</dd>`,
   );

@@ -2,7 +2,6 @@
 
 import { isPeriod, periodBefore, periodRange } from '@perennial/domain/attainment/period';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
-import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/schema';
 import { canFollow } from '@perennial/domain/contract/sites';
 import { conclusiveValue, isConclusive } from '@perennial/domain/coverage/rules';
@@ -11,10 +10,11 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { EarlierPeriod } from '@perennial/report-layout/quarterly-report/earlier';
 import type { Store } from '../../store.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 const covers = ({ from, to, timeZone }: Contract, period: string): boolean => {
   const range = periodRange(period, timeZone);
-  return from <= localDate(timeZone, range.to - 1) && to >= localDate(timeZone, range.from);
+  return from <= dateAt(timeZone, range.to - 1) && to >= dateAt(timeZone, range.from);
 };
 
 /**

@@ -8,6 +8,7 @@ import { ownersOf } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
 import type { Store } from '../../store.ts';
 import { byEmail } from '../link/url.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 type Deps = Pick<Store, 'quarterlyReports' | 'registers' | 'identity'>;
 type Named = Recipient & { name?: string | undefined };
@@ -39,7 +40,7 @@ export const reportMail = async (
     report,
     titles: await deps.quarterlyReports.titles(scope, report),
     url: `${deps.consoleUrl}/reports?${new URLSearchParams({ contract, period })}`,
-    customer: (await deps.registers.get(scope, 'customers', customer))?.name ?? customer,
+    customer: await registeredName(deps, scope, 'customers', customer),
     vendor: (await deps.identity.vendors.get(scope.tenant))?.name,
   };
   return ({ locale }) => reportSentText(letter, locale);

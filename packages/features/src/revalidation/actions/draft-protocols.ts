@@ -18,6 +18,8 @@ import type { Store } from '../../store.ts';
 import { affectedBy, changedModules, releasesBetween, withoutPrivateTables } from '../rules/impact.ts';
 import { specsFor } from '../rules/tests.ts';
 import type { Place, Protocol } from '../rules.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
+import { registeredName } from '@perennial/store/register/name';
 
 type Planned = { no: string; plan: UpgradePlan; planHash: string; owner: string; now: number };
 
@@ -68,10 +70,10 @@ const saveProtocol = async (
   }
   await store.revalidations.create(scope, {
     customer,
-    customerName: (await store.registers.get(scope, 'customers', customer))?.name ?? customer,
+    customerName: await registeredName(store, scope, 'customers', customer),
     site: id,
     siteName: site.name,
-    timeZone: site.timeZone ?? 'Asia/Shanghai',
+    timeZone: site.timeZone ?? defaultTimeZone,
     upgrade: of.no,
     product,
     version,

@@ -1,4 +1,3 @@
-import { localDate } from '@perennial/domain/contract/local-date';
 import { DomainError } from '@perennial/domain/errors';
 import type { Rota } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -6,6 +5,7 @@ import { mailMessages } from '@perennial/messages/mail';
 import { msg } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
 import type { UseCaseDeps } from '../../deps.ts';
+import { dateAt } from '@perennial/domain/time/dates';
 
 /** Escalation steps are in levels, phases and counterparts. */
 const namesRota = (value: unknown, id: string): boolean =>
@@ -25,7 +25,7 @@ export const retireRota = async (
 ): Promise<Rota | undefined> => {
   const { tenant, actor } = scope;
   const contracts = (await store.contracts.list(scope))
-    .filter((contract) => contract.to >= localDate(contract.timeZone, now()) && namesRota(contract, id))
+    .filter((contract) => contract.to >= dateAt(contract.timeZone, now()) && namesRota(contract, id))
     .map((contract) => contract.id);
   if (contracts.length > 0)
     throw new DomainError('register.conflict', msg('rota.inContract', { id, contracts }));

@@ -1,6 +1,5 @@
 /** Mails the leads about a gap in a rota two weeks before it, and again a day before. */
 
-import { formatDeadline } from '@perennial/compose/format';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { mailMessages } from '@perennial/messages/mail';
@@ -8,6 +7,7 @@ import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { Store } from '../../store.ts';
 import { schedules } from './schedule.ts';
+import { formatDeadline } from '@perennial/messages/format/time';
 
 type Deps = { store: Pick<Store, 'calendars' | 'deliveries' | 'registers'>; now: () => number };
 

@@ -13,6 +13,7 @@ import { draftOf } from '../../protection/actions/signature.ts';
 import { openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
 import type { Account, SecurityReview } from '../records.ts';
 import { accountsSummary } from '../summary.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 type Decision = { account: string; decision: NonNullable<Account['decision']> };
 
@@ -46,7 +47,7 @@ export const trackSignature = async (deps: UseCaseDeps, review: SecurityReview):
   if (review.state !== 'awaitingSignature') return;
   const { tenant, customer, no, round, accounts } = review;
   const scope = systemScope(tenant);
-  const site = (await deps.store.registers.get(scope, 'sites', review.site))?.name ?? review.site;
+  const site = await registeredName(deps.store, scope, 'sites', review.site);
   const revoked = accounts.filter(({ decision }) => decision === 'revoke').map(({ name }) => name);
   const wanted: Wanted = {
     tenant,

@@ -5,7 +5,6 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
-import { moneyText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
 import { accountMessages } from '../messages.ts';
@@ -13,6 +12,7 @@ import type { LoadedStatement } from '../model.ts';
 import { type Asked, draftStatement, submissionOf } from '../queries/read.ts';
 import { confirmationOf, loadSubmitted } from '../queries/submitted.ts';
 import { statementSummary } from '../summary.ts';
+import { signedAmountText } from '@perennial/messages/format/money';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & {
   withdraw: (approval: string, replacedBy: string) => Promise<void>;
@@ -64,7 +64,7 @@ export const submitStatement = async (
       contract: contract.id,
       from,
       to,
-      closing: moneyText(statement.closing, statement.currency, locale),
+      closing: signedAmountText(statement.closing, statement.currency, locale),
     });
   await requestSignature({ store, wake }, scope, {
     ...confirmationOf(record),

@@ -1,4 +1,3 @@
-import { contractTitle } from '@perennial/compose/contract-title';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import type { Locale } from '@perennial/messages/translate';
@@ -7,6 +6,7 @@ import { accountMessages } from '../messages.ts';
 import { statementSubject } from '../model.ts';
 import { payeeLines } from '../report/lines.ts';
 import { payeeOf } from './payee.ts';
+import { localTitle } from '@perennial/messages/format/name';
 
 export type MailNoteSource = Pick<Store, 'payees' | 'contracts' | 'statements'>;
 
@@ -24,7 +24,7 @@ export const statementMailNote = async (
   const contract = submitted && (await store.contracts.get(scope, submitted.contract));
   return (locale) => {
     const t = accountMessages(locale);
-    const title = contract && contractTitle(contract, locale);
+    const title = contract && localTitle(contract, locale);
     return [
       ...(title ? [t('labelled', { label: t('contract'), text: title }), ''] : []),
       ...(payee ? [t('mail.payTo'), ...payeeLines(payee, locale), ''] : []),

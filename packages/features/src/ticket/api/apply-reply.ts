@@ -17,6 +17,7 @@ import type { Caller } from './posted.ts';
 import { ticketSchema } from './responses.ts';
 import { commandIdOf, requireLive } from './send.ts';
 import { viewAfterCommand } from './view-after-command.ts';
+import { localName } from '@perennial/messages/format/name';
 
 const body = z.strictObject({
   ...commandBodies.answer.shape,
@@ -46,7 +47,7 @@ const fill = async (
     title: ticket.title,
     customer: customer?.name ?? '',
     site: knownName(ticket, 'site', ticket.context.siteName),
-    module: knownName(ticket, 'module', (locale === 'zh-CN' ? module?.nameZh : undefined) ?? module?.name),
+    module: knownName(ticket, 'module', module && localName(module, locale)),
   });
 };
 

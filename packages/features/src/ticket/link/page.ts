@@ -1,6 +1,5 @@
 /** The latest message comes first, then the form, so that a phone shows both without a search. */
 import { subscriptionToken } from '@perennial/channels/email/trace';
-import { formatDeadline } from '@perennial/compose/format';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, nextCommands } from '@perennial/domain/ticket/rules';
 import type { Markup } from '@perennial/feature-kit/http/link-page';
@@ -11,6 +10,7 @@ import type { Visit } from '../../personal-link/route.ts';
 import { type Entry, ratings } from './conversation.ts';
 import type { TicketHolder } from './holder.ts';
 import { type Action, type FormError, maxText, type Submitted } from './submit.ts';
+import { formatDeadline } from '@perennial/messages/format/time';
 
 /** The result of the last press. */
 type Result = { done?: Action | undefined; error?: FormError; draft?: Submitted };

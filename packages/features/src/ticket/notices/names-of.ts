@@ -8,6 +8,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Locale } from '@perennial/messages/translate';
 import type { Registers } from './recipients.ts';
+import { localName } from '@perennial/messages/format/name';
 
 /** Those who carry out the steps of a plan. */
 const ownersIn = ({ data: { nextSteps } }: TicketEvent): string[] =>
@@ -43,7 +44,7 @@ export const namesOf = async (
   return (locale) => (kind, id) => {
     if (kind === 'modules') {
       const found = modules.find((one) => one?.id === id);
-      return (locale === 'zh-CN' ? found?.nameZh : undefined) ?? found?.name;
+      return found && localName(found, locale);
     }
     return { people, groups }[kind].find((one) => one?.id === id)?.name;
   };

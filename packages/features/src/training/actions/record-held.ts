@@ -11,6 +11,7 @@ import { chargeFor, contractToCharge, priceOf } from '../../statement/actions/pr
 import type { NewHeldTraining } from '../model.ts';
 import type { HeldTraining } from '../rules.ts';
 import type { TrainingDeps } from './deps.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Deps = Pick<TrainingDeps, 'store' | 'now'>;
 
@@ -47,7 +48,7 @@ export const recordHeld = async (deps: Deps, scope: Scope, body: NewHeldTraining
   const { customer, title, heldOn, hours, price, currency } = body;
   if (!(await store.registers.get(scope, 'customers', customer)))
     throw invalidField('/customer', 'unknown', msg('customer.notFound', { customer }));
-  const [{ timeZone = 'Asia/Shanghai' } = {}] = await store.contracts.list({ ...scope, customer });
+  const [{ timeZone = defaultTimeZone } = {}] = await store.contracts.list({ ...scope, customer });
   const countsAt = instantOn(timeZone, heldOn);
   if (countsAt > now()) throw invalidField('/heldOn', 'range', msg('statement.future'));
   const terms = contractForService(await store.contracts.allInForce(scope, customer, countsAt), 'training');

@@ -1,6 +1,5 @@
 /** A revision of a controlled document, and a training certificate, as printed documents. */
 
-import { formatInstant } from '@perennial/compose/format';
 import type { TrainingRecord } from '@perennial/domain/people/roles';
 import { dayAt } from '@perennial/domain/time/china';
 import type { Locale } from '@perennial/messages/translate';
@@ -13,8 +12,10 @@ import {
   stateOf,
 } from '../../document/rules.ts';
 import { type Translate, trainingMessages } from '../messages.ts';
+import { formatInstant } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
-const time = (at: number): string => formatInstant(at, 'Asia/Shanghai');
+const time = (at: number): string => formatInstant(at, defaultTimeZone);
 
 const factsOf = (...facts: [string, Cell | undefined][]): [string, Cell][] =>
   facts.flatMap(([name, value]): [string, Cell][] => (value ? [[name, value]] : []));

@@ -1,7 +1,4 @@
 export const common = {
-  'output.days': '{days}d {hours}h',
-  'output.hours': '{hours}h {minutes}m',
-  'output.minutes': '{minutes}m {seconds}s',
   'request.hint.stepUp': 'Check your password. Each code works only once, so wait for the next one.',
   'request.hint.codeUsed': 'This code has already been used. Wait for the next one.',
   'request.hint.expired': 'Sign in again with `perennial login`, or pass a key with --key or PERENNIAL_KEY.',

@@ -136,10 +136,6 @@ export const common = {
   'shell.notifications': 'Notifications',
   'shell.signOut': 'Sign out',
 
-  'duration.days': '{d} d',
-  'duration.hours': '{h} h',
-  'duration.minutes': '{m} min',
-  'duration.seconds': '{s} s',
 
   'rollback.causedBy': 'Caused by',
   'rollback.byVendor': 'Vendor (uses no entitlement)',

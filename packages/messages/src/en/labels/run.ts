@@ -21,8 +21,4 @@ export const run = {
   'severity.warning': 'Warning',
   'severity.info': 'Info',
 
-  'timeUnit.day': 'd',
-  'timeUnit.hour': 'h',
-  'timeUnit.minute': 'min',
-  'timeUnit.second': 's',
 } as const;

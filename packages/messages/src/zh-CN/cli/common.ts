@@ -2,9 +2,6 @@ import type { common as en } from '../../en/cli/common.ts';
 import type { Translation } from '../../translate.ts';
 
 export const common = {
-  'output.days': '{days}天{hours}小时',
-  'output.hours': '{hours}小时{minutes}分',
-  'output.minutes': '{minutes}分{seconds}秒',
   'request.hint.stepUp': '请检查密码。每个验证码只能使用一次，请等待下一个。',
   'request.hint.codeUsed': '该验证码已使用，请等待下一个。',
   'request.hint.expired': '请用 `perennial login` 重新登录，或通过 --key 或 PERENNIAL_KEY 提供密钥。',

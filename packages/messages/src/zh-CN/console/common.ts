@@ -139,10 +139,6 @@ export const common = {
   'shell.notifications': '通知方式',
   'shell.signOut': '退出登录',
 
-  'duration.days': '{d} 天',
-  'duration.hours': '{h} 小时',
-  'duration.minutes': '{m} 分钟',
-  'duration.seconds': '{s} 秒',
 
   'rollback.causedBy': '回退责任方',
   'rollback.byVendor': '服务商（不占用服务额度）',

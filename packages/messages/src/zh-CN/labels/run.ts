@@ -24,8 +24,4 @@ export const run = {
   'severity.warning': '警告',
   'severity.info': '提示',
 
-  'timeUnit.day': '天',
-  'timeUnit.hour': '小时',
-  'timeUnit.minute': '分钟',
-  'timeUnit.second': '秒',
 } satisfies Translation<typeof en>;

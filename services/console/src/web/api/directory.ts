@@ -1,11 +1,11 @@
 /** Names of customers, sites, modules, people, groups, contracts and products, for ids that records carry. */
 
 import { unknownPlace } from '@perennial/domain/ticket/context/rules';
-import type { Locale } from '@perennial/messages/translate';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { useLocale, useT } from '../i18n/hooks.ts';
 import { type Answers, queries } from './reporting.ts';
+import { localName } from '@perennial/messages/format/name';
 
 export type Directory = Answers['tickets']['directory'];
 export type Kind = Exclude<keyof Directory, 'names' | 'colleagues'>;
@@ -18,8 +18,6 @@ type Entry = {
   deactivatedAt?: string;
   cannotWork?: boolean;
 };
-const nameIn = ({ name, nameZh = name }: Entry, locale: Locale): string =>
-  locale === 'zh-CN' ? nameZh : name;
 
 const none: Directory = {
   customers: [],
@@ -64,7 +62,7 @@ export const useEntries = (kind: Kind, assignable = false): { id: string; name: 
           ({ customer, deactivatedAt }) => kind !== 'people' || (customer ?? deactivatedAt) === undefined,
         )
         .filter(({ cannotWork }) => !(assignable && cannotWork))
-        .map((entry) => ({ id: entry.id, name: nameIn(entry, locale) })),
+        .map((entry) => ({ id: entry.id, name: localName(entry, locale) })),
     [directory, kind, locale, assignable],
   );
 };
@@ -75,7 +73,7 @@ export const useNameOf = (): ((kind: Kind, id: string | undefined) => string | u
   const locale = useLocale();
   const unknown = useT()('common.unknownPlace');
   return useMemo(() => {
-    const named = (entries: readonly Entry[]) => new Map(entries.map((one) => [one.id, nameIn(one, locale)]));
+    const named = (entries: readonly Entry[]) => new Map(entries.map((one) => [one.id, localName(one, locale)]));
     const names = {
       customers: named(directory.customers),
       sites: named(entriesOf(directory, 'sites')).set(unknownPlace, unknown),

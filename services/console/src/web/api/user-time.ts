@@ -1,8 +1,11 @@
 /** Forms read and write times in the user's own time zone, in which the console shows them, not in the browser's. */
 
+import { dateText, minuteText } from '@perennial/messages/format/time';
+import { systemTimeZone } from '@perennial/messages/format/zone';
+
 const [minuteMs, dayMs] = [60_000, 86_400_000];
 
-export const browserZone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+export const browserZone = systemTimeZone();
 
 let zone = browserZone;
 
@@ -14,7 +17,10 @@ export const setUserZone = (timeZone: string): void => {
 
 /** An instant as the value of a `datetime-local` input. */
 export const localTimeOf = (at: string | number): string =>
-  new Date(at).toLocaleString('sv-SE', { timeZone: zone }).slice(0, 16).replace(' ', 'T');
+  minuteText(at, zone).replace(' ', 'T');
+
+/** The date of an instant, as `2026-01-05`. */
+export const localDateOf = (at: string | number): string => dateText(at, zone);
 
 /** `at` is a whole minute. */
 const offsetAt = (at: number): number => Date.parse(`${localTimeOf(at)}Z`) - at;

@@ -1,18 +1,8 @@
-/** Formats an amount in minor units of its currency. */
+import { amountText } from '@perennial/messages/format/money';
 import { useLocale } from '../i18n/hooks.ts';
 
+/** Formats an amount in minor units of its currency. */
 export const useMoney = (): ((amount: number, currency: string) => string) => {
   const locale = useLocale();
-  return (amount, currency) => {
-    const format = new Intl.NumberFormat(locale === 'zh-CN' ? 'zh-CN' : 'en-GB', {
-      style: 'currency',
-      currency,
-    });
-    return format.format(amount / 10 ** (format.resolvedOptions().maximumFractionDigits ?? 2));
-  };
+  return (amount, currency) => amountText(amount, currency, locale);
 };
-
-/** How many minor units a major one has. */
-export const minorUnits = (currency = 'CNY'): number =>
-  10 **
-  (new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ?? 2);

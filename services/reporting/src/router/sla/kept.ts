@@ -1,15 +1,15 @@
 import { keptOf } from '@perennial/domain/attainment/kept';
 import { periodRange } from '@perennial/domain/attainment/period';
 import { periodOf } from '@perennial/domain/entitlement/period';
-import { dueDateZone as timeZone } from '@perennial/domain/record/lifecycle';
 import { keptInput } from '../inputs.ts';
 import { procedureFor } from '../trpc.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** The first instants of the months in [from, to), and `to`. */
 const monthsOf = ({ from, to }: { from: number; to: number }): number[] => {
   const bounds = [from];
   for (let at = from; at < to; ) {
-    at = periodRange(periodOf('month', at, timeZone), timeZone).to;
+    at = periodRange(periodOf('month', at, defaultTimeZone), defaultTimeZone).to;
     bounds.push(at);
   }
   return bounds;
@@ -19,14 +19,14 @@ const monthsOf = ({ from, to }: { from: number; to: number }): number[] => {
 export const kept = procedureFor('report.read')
   .input(keptInput)
   .query(async ({ ctx, input: { period, by } }) => {
-    const { from, to } = periodRange(period, timeZone);
+    const { from, to } = periodRange(period, defaultTimeZone);
     const bounds = monthsOf({ from, to });
     const gaps = await ctx.store.openings.gaps(ctx.scope, { from, to: Math.min(to, ctx.now()) });
     const counts = await ctx.store.reports.dueCounts(ctx.scope, { bounds, now: ctx.now() });
     const keyed = counts.map(({ isMet, count, span, ...whose }) => ({
       isMet,
       count,
-      key: by === 'month' ? periodOf('month', bounds[span] ?? 0, timeZone) : (whose[by] ?? ''),
+      key: by === 'month' ? periodOf('month', bounds[span] ?? 0, defaultTimeZone) : (whose[by] ?? ''),
     }));
     return {
       rows: keptOf(keyed),

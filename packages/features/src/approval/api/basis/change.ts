@@ -1,14 +1,16 @@
 import { may } from '@perennial/domain/access/policy';
-import { fact, siteName } from '@perennial/feature-kit/gate/facts';
+import { fact } from '@perennial/feature-kit/gate/facts';
 import { explain } from '@perennial/messages/explain';
 import { label } from '@perennial/messages/labels';
 import type { Describe } from '../../../gate.ts';
+import { localName } from '@perennial/messages/format/name';
+import { registeredName } from '@perennial/store/register/name';
 
 export const describeChange: Describe = async (store, scope, { subject }) => {
   const change = await store.changes.get(scope, subject.id);
   if (!change) return undefined;
   const { no, kind, risk, reason, impact, rollbackPlan, evidence, items, repeatable } = change;
-  const sites = await Promise.all(change.sites.map((id) => siteName(store, scope, id)));
+  const sites = await Promise.all(change.sites.map((id) => registeredName(store, scope, 'sites', id)));
   const modules = await Promise.all(
     change.modules.map(
       async (id) => (await store.registers.get(scope, 'modules', id)) ?? { name: id, nameZh: id },
@@ -22,7 +24,7 @@ export const describeChange: Describe = async (store, scope, { subject }) => {
     ...fact(d('basis.sites'), sites.join(', ')),
     ...fact(
       d('basis.modules'),
-      modules.map(({ name, nameZh = name }) => (locale === 'en' ? name : nameZh)).join(', '),
+      modules.map((one) => localName(one, locale)).join(', '),
     ),
     ...fact(d('change.items'), items.join(', ')),
     ...fact(d('basis.reason'), reason),

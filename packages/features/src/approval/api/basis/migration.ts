@@ -1,4 +1,4 @@
-import { capped, fact, siteName, superseded, timeText } from '@perennial/feature-kit/gate/facts';
+import { capped, fact, superseded, timeText } from '@perennial/feature-kit/gate/facts';
 import { explain } from '@perennial/messages/explain';
 import { label } from '@perennial/messages/labels';
 import { evidenceIn, type Text } from '@perennial/messages/message';
@@ -7,13 +7,14 @@ import { findingIn } from '@perennial/messages/stored/finding';
 import type { Describe } from '../../../gate.ts';
 import { nameOf } from '../../../people/actions/name-of.ts';
 import { reconciliationFacts } from './reconciliation.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 export const describeMigration: Describe = async (store, scope, { no, subject, gate }) => {
   const run = await store.migrations.get(scope, subject.id);
   if (!run) return undefined;
   const { tables, rehearsals, approvals, planHash, rollback, blockers } = run;
   const stored = await store.migrations.plan(run.tenant, planHash);
-  const site = await siteName(store, scope, run.site);
+  const site = await registeredName(store, scope, 'sites', run.site);
   const document = await store.migrationReports.read(scope, run.no);
   const reconciled = await reconciliationFacts(store, scope, { no, gate }, document?.report);
   const {

@@ -1,7 +1,7 @@
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
 import { stepTitles } from '@perennial/domain/upgrade/manual/describe';
 import { asRehearsed } from '@perennial/domain/upgrade/site/rules';
-import { capped, fact, maxLines, siteName, superseded, timeText } from '@perennial/feature-kit/gate/facts';
+import { capped, fact, maxLines, superseded, timeText } from '@perennial/feature-kit/gate/facts';
 import { explain } from '@perennial/messages/explain';
 import { localizeFindings } from '@perennial/messages/findings';
 import { label } from '@perennial/messages/labels';
@@ -12,6 +12,7 @@ import { everyItem } from '@perennial/store/every-item';
 import type { Describe } from '../../../gate.ts';
 import { nameOf } from '../../../people/actions/name-of.ts';
 import { acceptedRisks } from '../../../upgrade/api/index.ts';
+import { registeredName } from '@perennial/store/register/name';
 
 export const describeUpgrade: Describe = async (store, scope, { no, subject, record }) => {
   // Its statement lists the whole loss.
@@ -24,17 +25,17 @@ export const describeUpgrade: Describe = async (store, scope, { no, subject, rec
   const warnings = (await store.upgrades.warnings(run)).find((one) => one.planHash === planHash);
   const sites = await everyItem((page) => store.siteUpgrades.list(scope, run.no, page));
   const live = sites.filter(({ wave }) => wave > 0);
-  const names = await Promise.all(live.slice(0, maxLines).map(({ site }) => siteName(store, scope, site)));
+  const names = await Promise.all(live.slice(0, maxLines).map(({ site }) => registeredName(store, scope, 'sites', site)));
   const rehearsals = await Promise.all(
     sites
       .filter(({ wave }) => wave === 0)
       .map(asRehearsed)
-      .map(async (one) => ({ ...one, site: await siteName(store, scope, one.site) })),
+      .map(async (one) => ({ ...one, site: await registeredName(store, scope, 'sites', one.site) })),
   );
   const risks = await Promise.all(
     (await acceptedRisks(store, run, sites)).map(async (one) => ({
       ...one,
-      site: one.site && (await siteName(store, scope, one.site)),
+      site: one.site && (await registeredName(store, scope, 'sites', one.site)),
       name: await nameOf(store, scope, one.by),
     })),
   );

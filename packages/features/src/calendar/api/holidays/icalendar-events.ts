@@ -1,9 +1,9 @@
 /** The events of an iCalendar file as local dates, with recurrences expanded. */
 import { dateOf, dayOf } from '@perennial/domain/calendar/dates';
-import { localDate } from '@perennial/domain/contract/local-date';
 import { type Message, msg } from '@perennial/messages/message';
 import { TableError } from '@perennial/tabular/error';
 import ICAL from 'ical.js';
+import { dateAt } from '@perennial/domain/time/dates';
 
 export type CalendarEvent = {
   summary: string;
@@ -23,9 +23,9 @@ const maxSteps = 100_000;
 const refuse = (message: Message, line?: number): TableError => new TableError('icalendar', message, line);
 
 /** A time in UTC is read in the calendar's zone, any other by its own wall clock. `earlierS` steps back from an exclusive end. */
-const dateAt = (time: ICAL.Time, timeZone: string, earlierS = 0): string => {
+const eventDate = (time: ICAL.Time, timeZone: string, earlierS = 0): string => {
   const ms = Date.UTC(time.year, time.month - 1, time.day, time.hour, time.minute, time.second - earlierS);
-  return localDate(!time.isDate && time.zone === ICAL.Timezone.utcTimezone ? timeZone : 'UTC', ms);
+  return dateAt(!time.isDate && time.zone === ICAL.Timezone.utcTimezone ? timeZone : 'UTC', ms);
 };
 
 /** ical.js never returns from a daily or weekly rule that no date satisfies. */
@@ -53,8 +53,8 @@ const eventsOf = (text: string, timeZone: string): CalendarEvent[] => {
     if (!event.startDate || dayOf(written) === undefined) throw refuse(msg('holidays.noStart'), line);
     const seconds = Math.max(event.duration.toSeconds(), 1);
     const daysFrom = (start: ICAL.Time): string[] => {
-      const first = dayOf(dateAt(start, timeZone)) ?? 0;
-      const last = dayOf(dateAt(start, timeZone, 1 - seconds)) ?? 0;
+      const first = dayOf(eventDate(start, timeZone)) ?? 0;
+      const last = dayOf(eventDate(start, timeZone, 1 - seconds)) ?? 0;
       return Array.from({ length: Math.min(last - first, 366) + 1 }, (_, i) => dateOf(first + i));
     };
     const startsUntil = (year: number): ICAL.Time[] => {
@@ -69,7 +69,7 @@ const eventsOf = (text: string, timeZone: string): CalendarEvent[] => {
       }
       return starts;
     };
-    const startsAtMidnight = dateAt(event.startDate, timeZone) !== dateAt(event.startDate, timeZone, 1);
+    const startsAtMidnight = eventDate(event.startDate, timeZone) !== eventDate(event.startDate, timeZone, 1);
     return {
       summary: event.summary?.trim() ?? '',
       text: (name) =>
@@ -81,7 +81,7 @@ const eventsOf = (text: string, timeZone: string): CalendarEvent[] => {
       isAllDay: event.startDate.isDate || (startsAtMidnight && seconds >= 23 * 3_600),
       year: event.isRecurring()
         ? undefined
-        : Number(dateAt(event.startDate, timeZone, 1 - seconds).slice(0, 4)),
+        : Number(eventDate(event.startDate, timeZone, 1 - seconds).slice(0, 4)),
       daysIn: (year) =>
         parsing(() => startsUntil(year).flatMap(daysFrom)).filter((date) => date.startsWith(`${year}-`)),
     };

@@ -9,6 +9,7 @@ import { credentialOf } from '@perennial/service-kit/credential';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../../api-deps.ts';
 import { meSchema } from '../responses.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export const meRoute: Routes = (app, { store, now }) => {
   route(app, {
@@ -45,7 +46,7 @@ export const meRoute: Routes = (app, { store, now }) => {
         ...(settings.confirmByMail && { confirmByMail: true }),
         logoUrl: logoUrlOf(settings),
         ...(customer === undefined ? {} : { customer }),
-        timeZone: person?.timeZone ?? 'Asia/Shanghai',
+        timeZone: person?.timeZone ?? defaultTimeZone,
         ...(session && {
           session: {
             endsInMs: session.endsAt - now(),

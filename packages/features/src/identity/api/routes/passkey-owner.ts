@@ -7,6 +7,7 @@ import type { Cause, KnownSession, PasskeyMail } from '@perennial/store/identity
 import type { Context } from 'hono';
 import { askingSession } from './asker.ts';
 import type { AuthDeps } from './auth-routes.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export type Owner = { session: KnownSession; cause: Cause };
 export type AccountHolder = {
@@ -39,6 +40,6 @@ export const mailOf = async (
     email: login.email,
     name: known?.name ?? person,
     locale: known?.locale ?? 'zh-CN',
-    timeZone: known?.timeZone ?? 'Asia/Shanghai',
+    timeZone: known?.timeZone ?? defaultTimeZone,
   };
 };

@@ -1,7 +1,6 @@
 /** The terms of one contract version that concern the customer. */
 
 import { creditText, paymentFacts } from '@perennial/compose/contract-terms';
-import { formatDuration } from '@perennial/compose/duration';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { msOf } from '@perennial/domain/contract/duration/parse';
 import { isEntered } from '@perennial/domain/contract/entered';
@@ -18,6 +17,7 @@ import { tableOr } from '@perennial/report-layout/page/sections';
 import { untrackedSections } from '@perennial/report-layout/quarterly-report/untracked';
 import { annualMessages } from '../../../annual-review/messages.ts';
 import { columnsOf, type Page, type PageFormatter } from './page.ts';
+import { formatDuration } from '@perennial/messages/format/duration';
 
 type SectionOf = (contract: Contract, fmt: PageFormatter) => Section;
 type Policy = LevelTerms['clocks'][number];

@@ -11,9 +11,10 @@ import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Codec, Field } from '../../parts/form/fields.ts';
 import { ButtonLink } from '../../parts/links.tsx';
-import { minorUnits, useMoney } from '../../parts/money.ts';
+import { useMoney } from '../../parts/money.ts';
 import type { Contract } from '../contract/index.ts';
 import { useScenarioFields } from './what-if.tsx';
+import { minorUnits } from '@perennial/messages/format/money';
 
 const changes = ['annual-reviews'];
 

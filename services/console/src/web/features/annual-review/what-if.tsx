@@ -13,6 +13,7 @@ import type { Field } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Rows } from '../../parts/report-table.tsx';
 import type { Contract } from '../contract/index.ts';
+import { localName } from '@perennial/messages/format/name';
 
 const clocks = ['acknowledge', 'triage', 'response', 'workaround', 'resolution'];
 
@@ -21,10 +22,7 @@ export const useScenarioFields = ({ phases = [] }: Contract): Field[] => {
   const r = useMessages(quarterlyMessages);
   const locale = useLocale();
   const clockName = useClockName();
-  const stages = phases.map(({ name, nameZh = name }) => ({
-    value: name,
-    label: locale === 'en' ? name : nameZh,
-  }));
+  const stages = phases.map((phase) => ({ value: phase.name, label: localName(phase, locale) }));
   return [
     {
       kind: 'number',

@@ -8,6 +8,7 @@ import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Codec, Field } from '../../parts/form/fields.ts';
+import { minorUnits } from '@perennial/messages/format/money';
 
 type Props = { of: SiteAssessment };
 
@@ -69,10 +70,7 @@ export const EditFinding = ({ of, index }: Props & { index?: number }) => {
   const s = useMessages(assessmentPages);
   const r = useMessages(assessmentMessages);
   const { currency } = of;
-  const minor =
-    10 **
-    (new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ??
-      2);
+  const minor = minorUnits(currency);
   const codec: Codec = {
     read: (value) => `${Number(value) / minor}`,
     write: (text) => Math.round(Number(text) * minor),

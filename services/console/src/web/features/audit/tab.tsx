@@ -13,7 +13,7 @@ import { DataTable } from '../../parts/data-table.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Failed } from '../../parts/state.tsx';
-import { todayIn } from '../../parts/today.ts';
+import { todayIn } from '@perennial/messages/format/time';
 
 const auditQuery = (query: Query<'get', '/v1/audit/events'>) =>
   queryOptions({

@@ -3,6 +3,7 @@
 import { Alert, List, Stack, Text } from '@mantine/core';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import type { ImportResult } from './queries.ts';
+import { localName } from '@perennial/messages/format/name';
 
 export const ChangedDates = ({
   planned: { removed = [], added = [], ignored = [] },
@@ -10,14 +11,14 @@ export const ChangedDates = ({
   planned: ImportResult;
 }) => {
   const t = useT();
-  const isChinese = useLocale() === 'zh-CN';
+  const locale = useLocale();
   const list = (change: 'added' | 'removed', color: string, dates: typeof removed) =>
     dates.length === 0 ? null : (
       <Alert color={color} title={t(`calendarImport.${change}`, { count: dates.length })} role="group">
         <List size="sm" style={{ columnWidth: '15em' }}>
           {dates.map(({ date, kind, name, nameZh }) => (
             <List.Item key={`${date} ${kind}`}>
-              {date} {isChinese ? (nameZh ?? name) : name}
+              {date} {localName({ name, nameZh }, locale)}
             </List.Item>
           ))}
         </List>

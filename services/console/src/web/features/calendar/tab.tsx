@@ -10,6 +10,7 @@ import { Dialog } from '../../parts/dialog.tsx';
 import { LastImpact } from './impact.tsx';
 import { CalendarImport } from './import.tsx';
 import { calendarsQuery } from './queries.ts';
+import { localName } from '@perennial/messages/format/name';
 
 export const Calendars = () => {
   const t = useT();
@@ -28,7 +29,7 @@ export const Calendars = () => {
         how={t('calendar.emptyHint')}
         columns={[
           [t('common.id'), ({ id }) => id],
-          [t('common.name'), ({ name, nameZh }) => (locale === 'zh-CN' ? (nameZh ?? name) : name)],
+          [t('common.name'), (one) => localName(one, locale)],
           [t('common.version'), ({ version }) => version],
           [t('calendar.timeZone'), ({ tz }) => tz],
           [t('calendar.holidaysUntil'), ({ holidayData }) => holidayData?.endsOn],

@@ -6,9 +6,9 @@ import { contractYearPages } from '@perennial/features/contract-year/messages';
 import { relevantServices } from '@perennial/features/contract-year/rules/relevant';
 import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
-import { todayIn } from '../../parts/today.ts';
 import classes from './grid.module.css';
 import { allLooks, lookOf, Mark } from './parts.tsx';
+import { todayIn, readableDate } from '@perennial/messages/format/time';
 
 /** Without `month`, the whole year. */
 export type Selection = { service: ServiceDelivery['service']; month?: number | undefined };
@@ -19,11 +19,7 @@ const maxMarks = 4;
 export const useMonthName = (): ((month: { from: string }) => string) => {
   const locale = useLocale();
   return ({ from }) =>
-    new Date(from).toLocaleDateString(locale, {
-      timeZone: 'UTC',
-      month: 'short',
-      ...(!from.endsWith('-01') && { day: 'numeric' }),
-    });
+    readableDate(from, from.endsWith('-01') ? 'month' : 'day', locale);
 };
 
 type CellProps = { row: ServiceDelivery; month: number; name: string; onOpen: () => void };

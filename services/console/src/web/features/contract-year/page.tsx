@@ -21,6 +21,8 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { Details, StartButton, useOwnerName } from './details.tsx';
 import { Legend, type Selection, YearGrid } from './grid.tsx';
 import { lookOf, StateBadge, YearBadge } from './parts.tsx';
+import { localDateOf } from '../../api/user-time.ts';
+import { localTitle } from '@perennial/messages/format/name';
 
 const { useParams, useSearch, useNavigate } = getRouteApi('/contract-years/$id');
 
@@ -100,7 +102,7 @@ export const YearPage = () => {
     staleTime: 0,
   });
   if (!year) return error ? <Failed error={error} /> : <Loading />;
-  const { contract, customer, from, to, title, titleZh, summary, services, months, demoUntil } = year;
+  const { contract, customer, from, to, summary, services, months, demoUntil } = year;
   const show = (shown: typeof search): void =>
     void navigate({ search: shown, replace: true, resetScroll: false });
   const onOpen = ({ service, month }: Selection): void =>
@@ -115,7 +117,7 @@ export const YearPage = () => {
       <PageTitle
         own
         title={
-          (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ??
+          localTitle(year, locale) ??
           nameOf('contracts', contract) ??
           contract
         }
@@ -161,7 +163,7 @@ export const YearPage = () => {
       </PageTitle>
       <Text size="sm" c="dimmed" mt={-8}>
         <span translate="no">{nameOf('customers', customer)}</span> · {from} – {to}
-        {demoUntil ? ` · ${s('demoNote', { date: demoUntil.slice(0, 10) })}` : null}
+        {demoUntil ? ` · ${s('demoNote', { date: localDateOf(demoUntil) })}` : null}
       </Text>
       <Figures
         figures={[

@@ -16,8 +16,8 @@ import { Figures } from '../../parts/figures.tsx';
 import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty } from '../../parts/state.tsx';
-import { todayIn } from '../../parts/today.ts';
 import { YearBadge } from './parts.tsx';
+import { todayIn } from '@perennial/messages/format/time';
 
 const { useSearch, useNavigate } = getRouteApi('/contract-years');
 

@@ -6,6 +6,7 @@ import { useLocale, useT } from '../../i18n/hooks.ts';
 import { entitlementsQuery, useAmount } from '../entitlement/index.ts';
 import { type Obligation, obligationsOf } from './obligations.ts';
 import type { Contract } from './queries.ts';
+import { localName } from '@perennial/messages/format/name';
 
 export const ObligationCalendar = ({ contract, today }: { contract: Contract; today: string }) => {
   const t = useT();
@@ -16,7 +17,7 @@ export const ObligationCalendar = ({ contract, today }: { contract: Contract; to
     if (one.kind === 'end') return t('contract.ends');
     if (one.kind === 'deliver')
       return t('contract.unused', { service: t(`service.${one.service}`), left: amount(one.left, one.unit) });
-    return t('contract.phaseBegins', { name: locale === 'zh-CN' ? (one.nameZh ?? one.name) : one.name });
+    return t('contract.phaseBegins', { name: localName(one, locale) });
   };
   return (
     <Timeline bulletSize={12} lineWidth={2}>

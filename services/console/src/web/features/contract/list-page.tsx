@@ -11,10 +11,11 @@ import { FilteredTable } from '../../parts/filtered-table.tsx';
 import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
-import { todayIn } from '../../parts/today.ts';
 import { PlanButtons } from './plans/buttons.tsx';
 import { PendingTermsNotice } from './plans/enter-terms.tsx';
 import { type Contract, contractsQuery } from './queries.ts';
+import { todayIn } from '@perennial/messages/format/time';
+import { localTitle } from '@perennial/messages/format/name';
 
 const colors = { upcoming: 'blue', current: 'teal', ended: 'gray' };
 
@@ -26,8 +27,7 @@ const stateOf = ({ from, to, timeZone }: Contract): keyof typeof colors => {
 export const ContractsPage = () => {
   const [t, locale, nameOf, money] = [useT(), useLocale(), useNameOf(), useMoney()];
   const { can } = useMe();
-  const titleOf = ({ id, title, titleZh }: Contract): string =>
-    (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? nameOf('contracts', id) ?? id;
+  const titleOf = (one: Contract): string => localTitle(one, locale) ?? nameOf('contracts', one.id) ?? one.id;
   const fee: Column<Contract> = [
     t('contract.fee'),
     ({ annualFee }) => annualFee && <span data-whole>{money(annualFee.amount, annualFee.currency)}</span>,

@@ -18,8 +18,8 @@ import { choicesOf } from '../../parts/form/choices.ts';
 import { scaled } from '../../parts/form/codecs.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
-import { minorUnits } from '../../parts/money.ts';
 import { Failed } from '../../parts/state.tsx';
+import { minorUnits } from '@perennial/messages/format/money';
 
 const useFields = ({ currency, recordsFrom, isEntered }: OpeningPosition): Field[] => {
   const [t, o, y] = [useT(), useMessages(openingMessages), useMessages(yearMessages)];

@@ -13,7 +13,6 @@ import { ButtonLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { todayIn } from '../../parts/today.ts';
 import { UntrackedClauses } from '../../parts/untracked-clauses.tsx';
 import { Credits } from '../credit/index.ts';
 import { HeldNotice } from '../customer/index.ts';
@@ -30,6 +29,8 @@ import { contractQuery } from './queries.ts';
 import { Stages } from './sla-targets.tsx';
 import { Terms } from './terms.tsx';
 import { Versions } from './versions.tsx';
+import { todayIn } from '@perennial/messages/format/time';
+import { localTitle } from '@perennial/messages/format/name';
 
 const SectionEditor = lazy(async () => ({
   default: (await import('./edit/section-editor.tsx')).SectionEditor,
@@ -47,7 +48,7 @@ export const ContractPage = () => {
   const { data: contract, error, refetch } = useQuery(contractQuery(id));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!contract) return <Loading />;
-  const { title, titleZh, customer, from, to, annualFee, timeZone } = contract;
+  const { customer, from, to, annualFee, timeZone } = contract;
   const today = todayIn(timeZone);
   return (
     <Stack>
@@ -55,7 +56,7 @@ export const ContractPage = () => {
       <PageTitle
         own
         title={
-          (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? nameOf('contracts', id) ?? id
+          localTitle(contract, locale) ?? nameOf('contracts', id) ?? id
         }
         actions={
           <>

@@ -10,6 +10,7 @@ import { useClockName, useLocale, useMessages, useT } from '../../i18n/hooks.ts'
 import { useDuration } from '../../parts/duration.ts';
 import { LevelBadge } from '../../parts/level-badge.tsx';
 import type { Contract } from './queries.ts';
+import { localName } from '@perennial/messages/format/name';
 
 type Levels = Contract['levels'];
 
@@ -58,7 +59,7 @@ const AgreedTargets = ({
         <div key={name}>
           <Group gap="xs">
             <Title order={3} size="h6" translate="no">
-              {locale === 'zh-CN' ? (nameZh ?? name) : name}
+              {localName({ name, nameZh }, locale)}
             </Title>
             {from <= today && today <= to ? (
               <Badge size="sm" variant="light" color="teal" tt="none">

@@ -13,8 +13,10 @@ import type { Field } from '../../parts/form/fields.ts';
 import { ButtonLink } from '../../parts/links.tsx';
 import { SignerCheck } from '../../parts/signer-check.tsx';
 import { standingsQuery } from '../../parts/standings.tsx';
-import { todayIn } from '../../parts/today.ts';
 import { useSettingsFields } from './settings.ts';
+import { todayIn } from '@perennial/messages/format/time';
+import { localDateOf } from '../../api/user-time.ts';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Props = { document: ControlledDocument; revision: DocumentRevision };
 type Step = 'submit' | 'recall' | 'discard' | 'withdraw' | 'review' | 'destroy';
@@ -26,7 +28,7 @@ export const ConfirmReading = ({ document: { no }, revision: { number, title } }
   const me = useMe();
   const { data } = useQuery(standingsQuery({ item: no, person: me.id }));
   const [own] = data?.items ?? [];
-  if (own?.state === 'read' && own.record) return s('read.done', { date: own.record.date.slice(0, 10) });
+  if (own?.state === 'read' && own.record) return s('read.done', { date: localDateOf(own.record.date) });
   return own?.required && me.can('document.confirm') ? (
     <DialogButton
       variant="filled"
@@ -106,7 +108,7 @@ export const Actions = ({ document: { no, rev, revisions }, revision }: Props) =
       {controls && state === 'effective' && step('withdraw')}
       {controls &&
         !destruction &&
-        keepUntil < todayIn('Asia/Shanghai') &&
+        keepUntil < todayIn(defaultTimeZone) &&
         step('destroy', reason, { revision: number })}
       {writes && isSubmitted() && step('recall')}
       {writes && (state === 'draft' || isSubmitted()) && step('discard')}

@@ -11,6 +11,7 @@ import { Facts } from '../../parts/facts.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { Markdown, TextDiff } from '../article/index.ts';
 import { documentQuery, revisionQuery } from './queries.ts';
+import { localDateOf } from '../../api/user-time.ts';
 
 const colors = {
   'draft': 'gray',
@@ -46,7 +47,7 @@ export const RevisionText = ({
   const { data: before } = useQuery({ ...revisionQuery(no, earlier?.number ?? 0), enabled: compares });
   if (!data) return error ? <Failed error={error} /> : <Loading />;
   const { text = '', file, language, destruction } = data;
-  if (destruction) return <Text size="sm">{r('destroyed', { date: destruction.at.slice(0, 10) })}</Text>;
+  if (destruction) return <Text size="sm">{r('destroyed', { date: localDateOf(destruction.at) })}</Text>;
   if (file)
     return (
       <Group>

@@ -1,6 +1,6 @@
 /** Which set-up steps a vendor has completed, computed from its data. */
 import type { Contract, PersonOverview } from '@perennial/client/client';
-import { todayIn } from '../../parts/today.ts';
+import { todayIn } from '@perennial/messages/format/time';
 
 export const steps = ['customer', 'site', 'contract', 'agent', 'user', 'ticket'] as const;
 export const laterSteps = ['lead', 'qa', 'owner', 'branding', 'administrator', 'security'] as const;

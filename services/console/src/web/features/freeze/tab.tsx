@@ -12,6 +12,7 @@ import { useInstant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { calendarsQuery } from '../calendar/index.ts';
 import { type Description, RegisterList, useRegisterContext } from '../register/index.ts';
+import { localName } from '@perennial/messages/format/name';
 
 const optional = true;
 const half = true;
@@ -26,9 +27,9 @@ const useFreezes = (): Description<'freezes'> => {
   const d = useMessages(deliveryMessages);
   const localized = useLocalized();
   const instant = useInstant();
-  const calendars = (useQuery(calendarsQuery).data?.items ?? []).map(({ id, name, nameZh = name }) => ({
-    value: id,
-    label: locale === 'en' ? name : nameZh,
+  const calendars = (useQuery(calendarsQuery).data?.items ?? []).map((one) => ({
+    value: one.id,
+    label: localName(one, locale),
   }));
   const periodOf = ({ when }: RegisterRow<'freezes'>): string => {
     if (when.kind === 'span')

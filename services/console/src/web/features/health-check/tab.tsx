@@ -19,12 +19,12 @@ import { Rows, Section } from '../../parts/report-table.tsx';
 import { SignerCheck } from '../../parts/signer-check.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { todayIn } from '../../parts/today.ts';
 import { contractsQuery } from '../contract/index.ts';
 import { prerequisitesField } from '../readiness/index.ts';
 import { rowsQuery } from '../register/index.ts';
 import { CheckState } from './badge.tsx';
 import { Plans } from './plans.tsx';
+import { todayIn } from '@perennial/messages/format/time';
 
 const Run = () => {
   const s = useMessages(healthCheckPages);

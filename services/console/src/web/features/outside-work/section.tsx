@@ -10,7 +10,7 @@ import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
 import { Failed } from '../../parts/state.tsx';
-import { todayIn } from '../../parts/today.ts';
+import { todayIn } from '@perennial/messages/format/time';
 
 export const OutsideWork = ({ contract: { id, from, timeZone } }: { contract: Contract }) => {
   const [o, locale, { can }] = [useMessages(outsideWorkMessages), useLocale(), useMe()];

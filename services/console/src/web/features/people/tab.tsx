@@ -12,6 +12,7 @@ import { AddPerson } from './add.tsx';
 import { ErasureOverview } from './erasure/overview.tsx';
 import { peopleQuery } from './queries.ts';
 import { StatusBadge } from './status.tsx';
+import { listText } from '@perennial/messages/format/name';
 
 const views = ['all', 'staff', 'customer', 'deactivated'] as const;
 
@@ -28,7 +29,7 @@ const PeopleTable = () => {
   const [view, setView] = useState<string>('all');
   const { data, error, refetch } = useQuery(peopleQuery);
   const rolesOf = ({ roles }: PersonOverview): string =>
-    [...new Set(roles.map(({ role }) => t(`role.${role}`)))].join(locale === 'en' ? ', ' : '、');
+    listText([...new Set(roles.map(({ role }) => t(`role.${role}`)))], locale);
   const employerOf = ({ customer }: PersonOverview): string =>
     nameOf('customers', customer) ?? vendorName ?? s('person.view.staff');
   return (

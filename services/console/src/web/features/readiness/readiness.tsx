@@ -14,6 +14,7 @@ import { type Field, linesOf, type Values } from '../../parts/form/fields.ts';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { formFor } from './links.ts';
+import { listText } from '@perennial/messages/format/name';
 
 const shownAtFirst = 6;
 
@@ -70,7 +71,7 @@ export const Readiness = ({ customer, site }: { customer: string; site?: string 
   const { services, gaps } = data;
   const ready = services.filter((service) => gaps.every((gap) => !gap.services.includes(service)));
   const names = (some: Service[]): string =>
-    some.map((one) => r(`service.${one}`)).join(locale === 'en' ? ', ' : '、');
+    listText(some.map((one) => r(`service.${one}`)), locale);
   return (
     <Section
       title={r('title')}

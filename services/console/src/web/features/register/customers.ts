@@ -5,6 +5,7 @@ import { choicesOf, languages } from '../../parts/form/choices.ts';
 import { commaList } from '../../parts/form/codecs.ts';
 import type { Field } from '../../parts/form/fields.ts';
 import { type Context, type Description, someNames } from './description.ts';
+import { localName } from '@perennial/messages/format/name';
 
 const optional = true;
 const half = true;
@@ -105,7 +106,7 @@ export const modules = ({ t, s, nameOf, locale }: Context): Description<'modules
   add: s('modules.add'),
   none: s('modules.none'),
   how: s('about.modules'),
-  nameOf: ({ name, nameZh = name }) => (locale === 'en' ? name : nameZh),
+  nameOf: (row) => localName(row, locale),
   fields: [
     { kind: 'line', name: 'name', label: s('field.nameEn'), half },
     { kind: 'line', name: 'nameZh', label: s('field.nameZh'), optional, half },

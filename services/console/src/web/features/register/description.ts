@@ -10,6 +10,7 @@ import { type Translate, useLocale, useMessages, useT } from '../../i18n/hooks.t
 import type { Column } from '../../parts/data-table.tsx';
 import type { Json } from '../../parts/form/bind.ts';
 import type { Field } from '../../parts/form/fields.ts';
+import { listText } from '@perennial/messages/format/name';
 
 export type Context = {
   t: Translate;
@@ -52,6 +53,6 @@ export type Description<N extends RegisterName> = Editor<N> & {
 
 /** The first few names, and how many more there are. */
 export const someNames = ({ s, locale }: Context, names: readonly (string | undefined)[]): string => {
-  const list = names.slice(0, 4).join(locale === 'en' ? ', ' : '、');
+  const list = listText(names.slice(0, 4), locale);
   return names.length > 4 ? s('list.andMore', { list, more: names.length - 4 }) : list;
 };

@@ -7,7 +7,8 @@ import { api, postForm } from '../../api/client.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { type Choice, type Field, given, type Values } from '../../parts/form/fields.ts';
-import { todayIn } from '../../parts/today.ts';
+import { todayIn } from '@perennial/messages/format/time';
+import { localName } from '@perennial/messages/format/name';
 
 export const plansQuery = queryOptions({
   queryKey: ['service-plans'],
@@ -17,7 +18,7 @@ export const plansQuery = queryOptions({
 export const usePlanChoices = (): Choice[] => {
   const locale = useLocale();
   const plans = useQuery(plansQuery).data?.items ?? [];
-  return plans.map(({ id, name, nameZh = name }) => ({ value: id, label: locale === 'en' ? name : nameZh }));
+  return plans.map((plan) => ({ value: plan.id, label: localName(plan, locale) }));
 };
 
 export const usePlanFields = (timeZone: string, when: (values: Values) => boolean = () => true): Field[] => {

@@ -6,9 +6,9 @@ import { roles } from '@perennial/domain/scope/rules';
 import { levels } from '@perennial/domain/ticket/rules';
 import { choicesOf, languages, timeZones } from '../../parts/form/choices.ts';
 import type { Values } from '../../parts/form/fields.ts';
-import { todayIn } from '../../parts/today.ts';
 import { subscribedField } from './customers.ts';
 import { type Context, type Description, type Editor, someNames } from './description.ts';
+import { todayIn } from '@perennial/messages/format/time';
 
 const optional = true;
 const half = true;

@@ -1,6 +1,5 @@
 import { Alert } from '@mantine/core';
 import type { Contract, RenewalStatus } from '@perennial/client/client';
-import { contractTitle } from '@perennial/compose/contract-title';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { feeChangeText, renewalMessages } from '@perennial/features/renewal/messages';
 import { nextTerm } from '@perennial/features/renewal/rules/next-contract';
@@ -11,7 +10,8 @@ import { bind } from '../../parts/form/bind.ts';
 import { scaled } from '../../parts/form/codecs.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
-import { minorUnits } from '../../parts/money.ts';
+import { localTitle } from '@perennial/messages/format/name';
+import { minorUnits } from '@perennial/messages/format/money';
 
 /** A change by more than this share is probably a typing error. */
 const doubtfulChange = 0.3;
@@ -40,7 +40,7 @@ export const Renew = ({
   const codec = scaled(minorUnits(currency));
   const term = latest && latest.from > contract.to ? latest : nextTerm(contract);
   const fee = reviewOffer?.fees[0] ?? latest?.fee ?? contract.annualFee?.amount;
-  const title = contractTitle(contract, locale);
+  const title = localTitle(contract, locale);
   const fields: Field[] = [
     {
       kind: 'number',

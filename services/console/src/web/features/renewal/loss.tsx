@@ -8,6 +8,7 @@ import { useMessages } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Failed } from '../../parts/state.tsx';
+import { localDateOf } from '../../api/user-time.ts';
 
 /** `children` are the actions for a customer who is not lost. */
 export const CustomerLoss = ({ customer, children }: { customer: string; children?: ReactNode }) => {
@@ -24,7 +25,7 @@ export const CustomerLoss = ({ customer, children }: { customer: string; childre
       <Alert color="gray" role="note" title={r('lost')}>
         <Group gap="xs">
           <Text size="sm" translate="no">
-            {[data.recordedAt?.slice(0, 10), data.note].filter(Boolean).join(' · ')}
+            {[data.recordedAt && localDateOf(data.recordedAt), data.note].filter(Boolean).join(' · ')}
           </Text>
           {mayWrite ? (
             <DialogButton

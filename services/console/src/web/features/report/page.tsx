@@ -19,7 +19,6 @@ import { reportPeriods } from '../../parts/report-periods.ts';
 import { ReportStanding } from '../../parts/report-standing.tsx';
 import { Section } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { todayIn } from '../../parts/today.ts';
 import { UntrackedClauses } from '../../parts/untracked-clauses.tsx';
 import { type Contract, contractsQuery } from '../contract/index.ts';
 import { OversightQueue } from '../oversight/index.ts';
@@ -33,6 +32,8 @@ import { NextStep } from './signing.tsx';
 import { Attainment, Breaches, Channels, Faults } from './tables.tsx';
 import { Unmeasured } from './unmeasured.tsx';
 import { Work } from './work.tsx';
+import { todayIn } from '@perennial/messages/format/time';
+import { localTitle } from '@perennial/messages/format/name';
 
 const { useSearch, useNavigate } = getRouteApi('/reports');
 
@@ -187,10 +188,10 @@ const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: C
           allowDeselect={false}
           aria-label={tReport('contract')}
           value={of.contract}
-          data={contracts.map(({ id, title, titleZh }) => ({
-            value: id,
+          data={contracts.map((one) => ({
+            value: one.id,
             label:
-              (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? nameOf('contracts', id) ?? id,
+              localTitle(one, locale) ?? nameOf('contracts', one.id) ?? one.id,
           }))}
           onChange={(id) => void navigate({ search: { contract: id ?? of.contract } })}
         />

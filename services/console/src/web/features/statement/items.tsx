@@ -3,9 +3,10 @@ import { useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
-import { minorUnits, useMoney } from '../../parts/money.ts';
+import { useMoney } from '../../parts/money.ts';
 import { Section } from '../../parts/section.tsx';
 import { RecordButton, Reversal } from './entered.tsx';
+import { minorUnits } from '@perennial/messages/format/money';
 
 const kinds = ['charge', 'discount', 'invoice'] as const;
 

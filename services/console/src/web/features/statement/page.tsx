@@ -20,12 +20,12 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { Sections, Summary } from '../../parts/printed.tsx';
 import { reportPeriods } from '../../parts/report-periods.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { todayIn } from '../../parts/today.ts';
 import { Acknowledgements, contractQuery } from '../contract/index.ts';
 import { Items } from './items.tsx';
 import { MissingPayee } from './payee.tsx';
 import { Payments } from './payments.tsx';
 import { LatestStatement, SubmitStatement } from './submit.tsx';
+import { todayIn } from '@perennial/messages/format/time';
 
 const route = getRouteApi('/statements/$id');
 const colors = { good: 'teal', bad: 'red', open: 'gray' };

@@ -10,9 +10,10 @@ import { Facts } from '../../parts/facts.tsx';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { type Field, given, type Values } from '../../parts/form/fields.ts';
-import { minorUnits, useMoney } from '../../parts/money.ts';
+import { useMoney } from '../../parts/money.ts';
 import { useAccount } from './balances.tsx';
 import { RecordButton } from './entered.tsx';
+import { minorUnits } from '@perennial/messages/format/money';
 
 const toMinor = (text: string | undefined, currency: string): number =>
   Math.round(Number(text ?? '') * minorUnits(currency));

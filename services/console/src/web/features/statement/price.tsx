@@ -11,11 +11,11 @@ import { bind, type Json } from '../../parts/form/bind.ts';
 import { scaled } from '../../parts/form/codecs.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
-import { minorUnits } from '../../parts/money.ts';
 import { Note } from '../../parts/note.tsx';
 import { Failed } from '../../parts/state.tsx';
-import { todayIn } from '../../parts/today.ts';
 import { contractsQuery } from '../contract/index.ts';
+import { todayIn } from '@perennial/messages/format/time';
+import { minorUnits } from '@perennial/messages/format/money';
 
 /** Send `currency` with the price, so that the server refuses it if it would charge another. */
 export const usePriceField = (

@@ -18,6 +18,7 @@ import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { contractsQuery } from '../contract/index.ts';
 import { Figures, percent, score } from './figures.tsx';
 import { SurveyActions } from './forms.tsx';
+import { localDateOf } from '../../api/user-time.ts';
 
 export const SurveyBadge = ({ state }: Pick<Survey, 'state'>) => (
   <Badge variant="light" color={state === 'open' ? 'blue' : 'gray'} miw="max-content">
@@ -91,7 +92,7 @@ const List = ({ contract }: { contract: string }) => {
             </TextLink>
           ),
         ],
-        [s('survey.sent'), ({ openedAt }) => openedAt.slice(0, 10)],
+        [s('survey.sent'), ({ openedAt }) => localDateOf(openedAt)],
         [r('field.state'), ({ state }) => <SurveyBadge state={state} />],
         ...(can('survey.results') ? results : []),
       ]}

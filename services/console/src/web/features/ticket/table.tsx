@@ -9,7 +9,7 @@ import { Assignee } from './assignee.tsx';
 import { ClockChip } from './clock-chip.tsx';
 import { StateBadge } from './state-badge.tsx';
 import { TurnBadge } from './turn-badge.tsx';
-import { When } from './when.tsx';
+import { When } from '../../parts/instant.tsx';
 
 type Ticket = Answers['tickets']['due']['items'][number];
 const columns = [

@@ -14,6 +14,7 @@ import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Section } from '../../parts/section.tsx';
 import { SetPrice } from '../statement/index.ts';
+import { listText } from '@perennial/messages/format/name';
 
 const { useSearch } = getRouteApi('/training');
 
@@ -52,7 +53,7 @@ export const HeldTrainings = () => {
   });
   if (!query.error && !query.data?.items.length) return null;
   const namesOf = ({ attendees }: HeldTraining): string =>
-    attendees.map(({ name }) => name).join(locale === 'en' ? ', ' : '、');
+    listText(attendees.map(({ name }) => name), locale);
   return (
     <Section title={s('held.list')}>
       <FilteredTable

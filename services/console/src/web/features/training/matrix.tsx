@@ -11,8 +11,9 @@ import { useMe } from '../../api/me.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { StandingBadge, standingsQuery, useStandingText } from '../../parts/standings.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { todayIn } from '../../parts/today.ts';
 import { ItemLink } from './item-link.tsx';
+import { todayIn } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const { useSearch, useNavigate } = getRouteApi('/training');
 
@@ -95,7 +96,7 @@ export const Matrix = () => {
   const lang = useLocale();
   const customers = useEntries('customers');
   const [search, navigate] = [useSearch(), useNavigate()];
-  const today = todayIn('Asia/Shanghai');
+  const today = todayIn(defaultTimeZone);
   const { date = today, customer = me.customer ?? customers[0]?.id ?? staff } = search;
   const filter = { date, ...(customer === staff ? { staff: 'true' as const } : { customer }) };
   const { data, error } = useQuery(standingsQuery(filter));

@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
 import { useLocale } from '../../i18n/hooks.ts';
 import { linear, niceTicks, type Point, pathOf } from './scale.ts';
+import { type DateStyle, readableDate } from '@perennial/messages/format/time';
 
 export type Line = { name: string; points: readonly Point[]; dashed?: boolean };
 
@@ -57,9 +58,17 @@ const Key = ({
   </Text>
 );
 
+/** `span`: the time between the first point and the last. */
+const axisStyle = (span: number): DateStyle => {
+  if (span > 300 * dayMs) return 'date';
+  if (span >= 5 * dayMs) return 'day';
+  if (span > dayMs || span === 0) return 'dayTime';
+  return span < 600_000 ? 'seconds' : 'time';
+};
+
 export const TimeChart = ({ label, lines, band, limit, format, fromZero = true, height = 220 }: Props) => {
   const { ref, width } = useElementSize();
-  const [locale, { timeZone }] = [useLocale() === 'zh-CN' ? 'zh-CN' : 'en-GB', useMe()];
+  const [locale, { timeZone }] = [useLocale(), useMe()];
   const [cursor, setCursor] = useState<number>();
   const range = band?.points ?? [];
   const edges = range.flatMap(({ at, low, high }) => [low, high].map((value) => ({ at, value })));
@@ -74,23 +83,12 @@ export const TimeChart = ({ label, lines, band, limit, format, fromZero = true, 
   const x = linear([from, to], [left, Math.max(left, width - right)]);
   const y = linear([ticks[0] ?? 0, ticks.at(-1) ?? 1], [height - bottom, top]);
   const span = to - from;
-  const axisTime = new Intl.DateTimeFormat(locale, {
-    timeZone,
-    ...(span > 300 * dayMs && { year: 'numeric' }),
-    ...(span > dayMs || span === 0 ? { month: 'short', day: 'numeric' } : {}),
-    ...(span < 5 * dayMs && { hour: '2-digit', minute: '2-digit' }),
-    ...(span < 600_000 && { second: '2-digit' }),
-  });
-  const fullTime = new Intl.DateTimeFormat(locale, {
-    timeZone,
-    dateStyle: 'medium',
-    ...(span < 14 * dayMs && { timeStyle: 'medium' }),
-  });
+  const timeText = (at: number, style: DateStyle): string => readableDate(at, style, locale, { timeZone });
   const steps = span === 0 ? 0 : width < 520 ? 2 : 4;
   const index = Math.min(cursor ?? times.length - 1, times.length - 1);
   const at = times[index] ?? to;
   const readout = [
-    fullTime.format(at),
+    timeText(at, span < 14 * dayMs ? 'dateSeconds' : 'date'),
     ...lines.flatMap(({ name, points }) => {
       const value = points.find((point) => point.at === at)?.value ?? null;
       return value === null ? [] : [`${name} ${format(value)}`];
@@ -150,7 +148,7 @@ export const TimeChart = ({ label, lines, band, limit, format, fromZero = true, 
               y={height - 6}
               textAnchor={i === 0 ? 'start' : i === steps ? 'end' : 'middle'}
             >
-              {axisTime.format(time)}
+              {timeText(time, axisStyle(span))}
             </text>
           ))}
           <path d={pathOf(outline, x, y)} style={{ fill: colors[1] }} fillOpacity={0.15} />

@@ -1,4 +1,6 @@
 import type { Choice } from './fields.ts';
+import { type Locale } from '@perennial/messages/translate';
+import { weekdayName } from '@perennial/messages/format/time';
 
 export const choicesOf = <T extends string>(
   values: readonly T[],
@@ -14,11 +16,11 @@ export const languages: readonly Choice[] = [
   { value: 'en', label: 'English' },
 ];
 
-/** Weekday names from `mon` to `sun`. 1 January 2024 was a Monday. */
-export const weekdayChoices = (locale: string): Choice[] =>
+/** Weekday names from `mon` to `sun`. */
+export const weekdayChoices = (locale: Locale): Choice[] =>
   ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'].map((value, i) => ({
     value,
-    label: new Date(2024, 0, 1 + i).toLocaleDateString(locale, { weekday: 'short' }),
+    label: weekdayName(i, locale),
   }));
 
 export const databaseEngines: readonly Choice[] = [

@@ -13,6 +13,7 @@ import { calendarsQuery } from '../../calendar/index.ts';
 import { useRegisterContext } from '../../register/index.ts';
 import { type ContractFile, hoursKey } from './model.ts';
 import { useRecipients } from './recipients.ts';
+import { localName } from '@perennial/messages/format/name';
 
 /** Around the clock, each calendar, and whatever other hours the contract uses. */
 const useHours = ({ levels, phases = [] }: ContractFile): Choice[] => {
@@ -24,8 +25,8 @@ const useHours = ({ levels, phases = [] }: ContractFile): Choice[] => {
   const labelOf = ({ kind, id, version, from, to }: Json): string => {
     if (kind === '24x7') return '24×7';
     if (kind === 'weekdays') return s('terms.weekdays', { from: String(from), to: String(to) });
-    const { name = String(id), nameZh = name } = calendars.find((one) => one.id === id) ?? {};
-    return `${locale === 'en' ? name : nameZh}${version === undefined ? '' : ` v${version}`}`;
+    const name = localName(calendars.find((one) => one.id === id) ?? {}, locale) ?? String(id);
+    return `${name}${version === undefined ? '' : ` v${version}`}`;
   };
   const all: Json[] = [{ kind: '24x7' }, ...calendars.map(({ id }) => ({ kind: 'calendar', id })), ...used];
   return [...new Map(all.map((hours) => [hoursKey(hours), labelOf(hours)]))].map(([value, label]) => ({

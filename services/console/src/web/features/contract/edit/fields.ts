@@ -20,6 +20,7 @@ import {
 } from './clause-fields.ts';
 import { creditFields } from './credit-fields.ts';
 import { type ContractFile, units } from './model.ts';
+import { localName } from '@perennial/messages/format/name';
 
 type Context = ClauseContext & {
   hours: readonly Choice[];
@@ -95,11 +96,11 @@ const slaFields = (context: Context, { phases = [] }: ContractFile): Field[] => 
         quarter: true,
       }),
     ),
-    ...phases.flatMap(({ name, nameZh = name, levels: own }, i): Field[] => [
+    ...phases.flatMap(({ name, nameZh, levels: own }, i): Field[] => [
       {
         kind: 'heading',
         name: `phase${i}`,
-        label: s('terms.phase', { name: locale === 'en' ? name : nameZh }),
+        label: s('terms.phase', { name: localName({ name, nameZh }, locale) }),
       },
       { kind: 'date', name: `phases.${i}.from`, label: s('terms.from'), half },
       { kind: 'date', name: `phases.${i}.to`, label: s('terms.to'), half },

@@ -11,8 +11,8 @@ import { metrics } from '@perennial/domain/metrics/dictionary';
 import { type StepAt, sameDay } from '@perennial/domain/sla/policy/rules';
 import { type Json, valueAt } from '../../../parts/form/bind.ts';
 import { withIds } from '../../../parts/form/with-ids.ts';
-import { minorUnits } from '../../../parts/money.ts';
 import { clauseIn, clauseOut, creditsWithMoney } from './credit-model.ts';
+import { minorUnits } from '@perennial/messages/format/money';
 
 type Terms = LevelTerms;
 type Clock = Terms['clocks'][number];

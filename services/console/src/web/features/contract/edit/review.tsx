@@ -18,12 +18,12 @@ import { FieldsForm } from '../../../parts/form/form.tsx';
 import { clearPageDrafts } from '../../../parts/form/use-form-state.ts';
 import { useInstant } from '../../../parts/instant.tsx';
 import { useMoney } from '../../../parts/money.ts';
-import { todayIn } from '../../../parts/today.ts';
 import { ImpactTable } from '../../calendar/index.ts';
 import { useRegisterContext } from '../../register/index.ts';
 import type { Contract } from '../queries.ts';
 import { Stages } from '../sla-targets.tsx';
 import { ContractDiff } from './diff.tsx';
+import { todayIn } from '@perennial/messages/format/time';
 
 export type Application = {
   file: Blob;

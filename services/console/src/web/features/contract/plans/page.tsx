@@ -8,12 +8,13 @@ import { Dialog } from '../../../parts/dialog.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { Section } from '../../../parts/section.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
-import { todayIn } from '../../../parts/today.ts';
 import { plansQuery, useRegisterContext } from '../../register/index.ts';
 import type { Contract } from '../queries.ts';
 import { Stages } from '../sla-targets.tsx';
 import { ApplyPlan } from './apply.tsx';
 import { EditPlan } from './edit.tsx';
+import { todayIn } from '@perennial/messages/format/time';
+import { localName } from '@perennial/messages/format/name';
 
 export const ServicePlansPage = () => {
   const { t, locale, timeZone } = useRegisterContext();
@@ -33,7 +34,7 @@ export const ServicePlansPage = () => {
         <Section
           key={plan.id}
           isName
-          title={locale === 'en' ? plan.name : (plan.nameZh ?? plan.name)}
+          title={localName(plan, locale)}
           actions={
             <>
               <EditPlan plan={plan} />

@@ -24,8 +24,8 @@ import { useState } from 'react';
 import { useT } from '../../../i18n/hooks.ts';
 import { icon } from '../look.ts';
 import type { TimelineEvent } from '../queries.ts';
-import { When } from '../when.tsx';
 import classes from './conversation.module.css';
+import { When } from '../../../parts/instant.tsx';
 
 const icons: Partial<Record<EventKind, TablerIcon>> = {
   'acknowledged': IconHandStop,

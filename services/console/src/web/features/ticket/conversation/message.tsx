@@ -5,8 +5,8 @@ import { useT } from '../../../i18n/hooks.ts';
 import type { Fact } from '../../../parts/facts.tsx';
 import { Avatar } from '../avatar.tsx';
 import { icon } from '../look.ts';
-import { When } from '../when.tsx';
 import classes from './conversation.module.css';
+import { When } from '../../../parts/instant.tsx';
 
 type Props = {
   author: string;

@@ -6,8 +6,8 @@ import type { CheckResult, Fix } from '@perennial/domain/ticket/record/rules';
 import type { Translate } from '../../../i18n/hooks.ts';
 import type { Fact } from '../../../parts/facts.tsx';
 import type { TimelineEvent } from '../queries.ts';
-import { When } from '../when.tsx';
 import { Stars } from './stars.tsx';
+import { When } from '../../../parts/instant.tsx';
 
 export const textIn = ({ data }: TimelineEvent, key: string): string => {
   const value = data[key];

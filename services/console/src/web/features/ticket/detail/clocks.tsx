@@ -7,9 +7,9 @@ import { colorOf } from '../clock-chip.tsx';
 import { icon } from '../look.ts';
 import type { TicketDetail } from '../queries.ts';
 import { useTimeLeft } from '../time-left.ts';
-import { When } from '../when.tsx';
 import { Explanation } from './explanation.tsx';
 import { Section } from './section.tsx';
+import { When } from '../../../parts/instant.tsx';
 
 const colors = { running: 'teal', paused: 'gray', met: 'green', breached: 'red', cancelled: 'gray' } as const;
 

@@ -7,6 +7,7 @@ import { useDuration } from '../../../parts/duration.ts';
 import { Instant } from '../../../parts/instant.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { type ClockExplanation, explanationQuery } from '../queries.ts';
+import { type Named, localName } from '@perennial/messages/format/name';
 
 type Entry = ClockExplanation['entries'][number];
 
@@ -18,8 +19,7 @@ export const Explanation = ({ no, clock }: { no: string; clock: string }) => {
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   const [found] = data?.clocks ?? [];
   if (!found) return <Loading />;
-  const named = ({ name, nameZh }: { name?: string; nameZh?: string }): string | undefined =>
-    locale === 'zh-CN' ? (nameZh ?? name) : (name ?? nameZh);
+  const named = (one: Named): string | undefined => localName(one, locale);
   const why = ({ kind, window, pause, closed }: Entry): string => {
     if (kind === 'paused') return [t('slaBreakdown.paused'), pause?.reason].filter(Boolean).join(' · ');
     if (kind === 'closed')

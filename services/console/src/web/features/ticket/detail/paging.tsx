@@ -21,8 +21,8 @@ import { useMessages } from '../../../i18n/hooks.ts';
 import { Failed } from '../../../parts/state.tsx';
 import { icon } from '../look.ts';
 import type { TicketDetail } from '../queries.ts';
-import { When } from '../when.tsx';
 import { Section } from './section.tsx';
+import { When } from '../../../parts/instant.tsx';
 
 const icons = { wecom: IconBrandWechat, sms: IconMessage, voice: IconPhone, email: IconMail };
 const shownAttempts = 6;

@@ -7,9 +7,9 @@ import { useT } from '../../../i18n/hooks.ts';
 import { Facts } from '../../../parts/facts.tsx';
 import { SubjectLink } from '../../../parts/subject-link.tsx';
 import { siteChangesQuery, type TicketDetail } from '../queries.ts';
-import { When } from '../when.tsx';
 import { useNamesOn } from './names.ts';
 import { Section } from './section.tsx';
+import { When } from '../../../parts/instant.tsx';
 
 const shownChanges = 3;
 

@@ -4,6 +4,8 @@ import { type ClipboardEvent, type DragEvent, useState } from 'react';
 import { api } from '../../../api/client.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { errorText } from '../../../parts/state.tsx';
+import { secondText } from '@perennial/messages/format/time';
+import { userZone } from '../../../api/user-time.ts';
 
 const maxMegabytes = 25;
 
@@ -27,7 +29,7 @@ const upload = async (file: File, name: string): Promise<MessageAttachment> => {
 /** Browsers call every pasted screenshot `image.png`. */
 const nameOf = ({ name }: File): string =>
   name === 'image.png'
-    ? `screenshot-${new Date().toLocaleString('sv').replace(/[-:]/g, '').replace(' ', '-')}.png`
+    ? `screenshot-${secondText(Date.now(), userZone()).replace(/[-:]/g, '').replace(' ', '-')}.png`
     : name.slice(-200);
 
 export type Uploads = ReturnType<typeof useUploads>;
