@@ -3,6 +3,7 @@ import { createParser } from 'eventsource-parser';
 import { CliFailure, exitCode } from '../failure.ts';
 import { t } from '../language.ts';
 import { open, type Request } from './send.ts';
+import { backOffMs } from '@perennial/domain/time/back-off';
 
 /** `id` is the last one that the stream has sent. */
 export type ServerEvent = { event: string; data: string; id: string };
@@ -64,7 +65,7 @@ export async function* liveEvents(source: StreamSource): AsyncGenerator<ServerEv
   const { signal, retryMs = 500 } = source;
   let lastId = '';
   let connected = false;
-  let pause = retryMs;
+  let failures = 0;
   const onState = (state: StreamState) => {
     connected ||= state === 'live';
     source.onState(state);
@@ -73,7 +74,7 @@ export async function* liveEvents(source: StreamSource): AsyncGenerator<ServerEv
     try {
       for await (const event of eventsOf({ ...source, onState }, lastId)) {
         lastId = event.id;
-        pause = retryMs;
+        failures = 0;
         yield event;
       }
     } catch (error) {
@@ -81,9 +82,9 @@ export async function* liveEvents(source: StreamSource): AsyncGenerator<ServerEv
     }
     if (signal.aborted) return;
     onState('reconnecting');
-    await delay(pause, undefined, { signal }).catch((error: unknown) => {
+    await delay(backOffMs(failures, { firstMs: retryMs, maxMs: 10_000 }), undefined, { signal }).catch((error: unknown) => {
       if (!signal.aborted) throw error;
     });
-    pause = Math.min(pause * 2, 10_000);
+    failures += 1;
   }
 }

@@ -4,6 +4,7 @@ import type { Socket } from 'node:net';
 import type { Query } from 'mysql2';
 import { addressOf } from '../database/mysql/address.ts';
 import type { Reader, Row } from './reader.ts';
+import { isBlank, type Lexeme, lexSql } from '@perennial/domain/sql/lexer';
 
 const reading = /^(?:USAGE|SELECT|SHOW VIEW|SHOW DATABASES|PROCESS|REPLICATION CLIENT|\w+ MONITOR)$/;
 
@@ -17,9 +18,14 @@ const textOf = (cell: unknown): string | null => {
   return typeof cell === 'object' ? JSON.stringify(cell) : String(cell);
 };
 
-/** White space, parentheses, and comments other than the executable ones. */
-const preamble = /^(?:[\s(]|(?:--(?=\s)|#)[^\n]*|\/\*(?!M?!)[\s\S]*?\*\/)*/;
-const queryKeyword = /^(?:SELECT|WITH|VALUES|TABLE|SHOW|CHECKSUM)\b/i;
+/** MySQL runs the text of a comment that begins with `/*!`, and MariaDB also with `/*M!`. */
+const isIgnored = (lexeme: Lexeme): boolean => isBlank(lexeme) && !/^\/\*M?!/.test(lexeme.text);
+
+const isQuery = (sql: string): boolean => {
+  const first = lexSql('mysql', sql).find((lexeme) => !isIgnored(lexeme) && lexeme.text !== '(');
+  return /^(?:SELECT|WITH|VALUES|TABLE|SHOW|CHECKSUM)$/i.test(first?.text ?? '');
+};
+
 const notQuery = 'The statement returns no rows; only a query is allowed';
 
 /** Warnings: GROUP_CONCAT was cut, a value exceeded max_allowed_packet, MariaDB stopped at a row or recursion limit. */
@@ -94,7 +100,7 @@ export const mysqlReader = async (
     },
     // A read-only transaction still permits SET GLOBAL, KILL and SELECT … INTO OUTFILE.
     requireQuery: async (query) => {
-      if (!queryKeyword.test(query.replace(preamble, '')) || /(?:OUT|DUMP)FILE\s*['"/*#-]/i.test(query))
+      if (!isQuery(query) || /(?:OUT|DUMP)FILE\s*['"/*#-]/i.test(query))
         throw new Error(notQuery);
       await run('START TRANSACTION READ ONLY');
     },

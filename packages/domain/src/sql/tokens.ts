@@ -1,40 +1,40 @@
 /** Splits SQL into names, literals and symbols, without its comments. */
 import type { DatabaseEngine } from '../site-data/rules.ts';
+import { isBlank, isName, type Lexeme, lexSql, unquotedName } from './lexer.ts';
 
 /** `text` is in lower case, with its quotes. `path` has the parts of a name, and is empty for anything else. */
 export type Token = { text: string; path: string[]; start: number; end: number };
-
-const word = String.raw`[\p{L}_][\p{L}\p{N}_$]*`;
-const syntax = {
-  mysql: {
-    comment: String.raw`(?:--(?=\s)|#)[^\n]*|/\*.*?\*/`,
-    literal: String.raw`'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|@+${word}`,
-    part: `(?:${word}|\`[^\`]+\`)`,
-  },
-  postgresql: {
-    comment: String.raw`--[^\n]*|/\*(?:/\*(?:(?!\*/).)*\*/|(?!/\*).)*?\*/`,
-    literal: String.raw`[eE]'(?:[^'\\]|\\.|'')*'|'[^']*'|(?<tag>\$\w*\$).*?\k<tag>`,
-    part: `(?:${word}|"[^"]+")`,
-  },
-};
 
 /** MySQL's names are compared without case. */
 export const folded = (engine: DatabaseEngine, name: string): string =>
   engine === 'mysql' ? name.toLowerCase() : name;
 
+const partOf = (engine: DatabaseEngine, { kind, text }: Lexeme): string =>
+  kind === 'word' ? text.toLowerCase() : folded(engine, unquotedName(text));
+
+/** How many lexemes the token at `at` has: those of a qualified name, or of MySQL's `@variable`. */
+const lengthAt = (engine: DatabaseEngine, lexemes: readonly Lexeme[], at: number): number => {
+  let end = at;
+  if (isName(lexemes[at])) {
+    while (lexemes[end + 1]?.text === '.' && isName(lexemes[end + 2])) end += 2;
+  } else if (engine === 'mysql') {
+    while (lexemes[end]?.text === '@') end += 1;
+    if (lexemes[end]?.kind !== 'word') return 1;
+  }
+  return end - at + 1;
+};
+
 export const tokensOf = (engine: DatabaseEngine, sql: string): Token[] => {
-  const { comment, literal, part } = syntax[engine];
-  const token = new RegExp(
-    String.raw`(?<comment>${comment})|${literal}|(?<name>${part}(?:\.${part})*)|\d\w*|\S`,
-    'gsu',
-  );
-  const parts = new RegExp(part, 'gu');
-  return [...sql.matchAll(token)].flatMap(({ 0: text, index, groups }) => {
-    const path = (groups?.name?.match(parts) ?? []).map((one) =>
-      /^["`]/.test(one) ? folded(engine, one.slice(1, -1)) : one.toLowerCase(),
-    );
-    return groups?.comment ? [] : { text: text.toLowerCase(), path, start: index, end: index + text.length };
-  });
+  const lexemes = lexSql(engine, sql);
+  const tokens: Token[] = [];
+  for (const [at, first] of lexemes.entries()) {
+    if (isBlank(first) || first.start < (tokens.at(-1)?.end ?? 0)) continue;
+    const own = lexemes.slice(at, at + lengthAt(engine, lexemes, at));
+    const text = own.map((one) => one.text).join('');
+    const path = isName(first) ? own.filter(isName).map((one) => partOf(engine, one)) : [];
+    tokens.push({ text: text.toLowerCase(), path, start: first.start, end: first.start + text.length });
+  }
+  return tokens;
 };
 
 /** `words` are separated by spaces. */

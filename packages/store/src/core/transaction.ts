@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { MongoServerError } from 'mongodb';
 import type { mongo } from 'mongoose';
 import { CommitUnknown, hasLabel, isOutage } from './outage.ts';
+import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type Session = mongo.ClientSession;
 
@@ -60,7 +61,7 @@ export const transactor = (client: mongo.MongoClient): Transact => {
       } finally {
         await session.endSession();
       }
-      await wait(Math.random() * Math.min(100, 4 * 2 ** Math.min(attempt, 5)));
+      await wait(Math.random() * backOffMs(attempt, { firstMs: 4, maxMs: 100 }));
     }
   };
 };

@@ -14,6 +14,8 @@ test.each([
   ["const fee = n.toLocaleString('en', { style: 'currency', currency });", /format\/money/],
   ['const minutes = Math.floor(seconds / 60) % 60;', /format\/duration/],
   ["const label = locale === 'en' ? name : nameZh;", /format\/name/],
+  ['const pause = Math.min(60_000, 500 * 2 ** attempts);', /backOffMs/],
+  ['const bare = sql.replaceAll(/--[^\\n]*/g, "");', /lexSql/],
 ])('rejects %s', (source, rule) => {
   expect(rulesBrokenBy('api.ts', source)).toEqual([expect.stringMatching(rule)]);
   expect(rulesBrokenBy('api.test.ts', source)).toEqual([]);

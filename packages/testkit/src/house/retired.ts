@@ -59,6 +59,22 @@ const retiredWays: RetiredWay[] = [
     allowed: [formatter],
     rule: 'choose or list names with @perennial/messages/format/name',
   },
+  {
+    pattern: /Math\.min\(.*(\b2 \*\* [a-zA-Z]|\bpause \* 2|2 \* pause)/,
+    // Rules modules import nothing, and these are the rounds of a page, not retries.
+    allowed: [/^packages\/domain\/src\/(time\/back-off|paging\/rules)\.ts$/],
+    rule: 'pause before a retry with backOffMs of @perennial/domain/time/back-off',
+  },
+  {
+    // The pattern of an SQL comment.
+    pattern: /--(\(\?=\\s|\[\^\\n|\.\*)/,
+    allowed: [
+      /^packages\/domain\/src\/sql\/lexer\.ts$/,
+      // Its result is part of a site's stored fingerprint.
+      /^packages\/connectors\/src\/upgrade\/data\/mysql-objects\.ts$/,
+    ],
+    rule: 'read SQL with lexSql or tokensOf of @perennial/domain/sql',
+  },
 ];
 
 /** Test tools, benchmarks and demos may do a job in their own way. */

@@ -4,6 +4,7 @@ import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { inSpan, workflowIdAttribute } from '@perennial/service-kit/tracing';
 import type { StartOutbox, StartRow } from '@perennial/store/ports';
+import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type RelayDeps = {
   starts: StartOutbox;
@@ -46,7 +47,7 @@ export const relayOnce = async (
           'failed to start the workflow',
         );
         if (!isTransient(e))
-          await starts.failed(row.id, error, now() + Math.min(60_000, 500 * 2 ** row.attempts), park);
+          await starts.failed(row.id, error, now() + backOffMs(row.attempts, { firstMs: 500, maxMs: 60_000 }), park);
       }
     });
   };

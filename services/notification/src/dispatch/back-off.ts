@@ -1,4 +1,5 @@
 import type { NoticeChannel } from '@perennial/domain/notice/rules';
+import { backOffMs } from '@perennial/domain/time/back-off';
 
 /** A delivery with a fallback moves on to it when its channel has failed for this long. */
 export const fallBackAfterMs = 300_000;
@@ -10,5 +11,5 @@ export const retryPeriodMs = 3 * 86_400_000;
 export const maxBackOffMs = (channel: NoticeChannel): number => (channel === 'webhook' ? 1_800_000 : 120_000);
 
 /** Doubles from one second up to `maxMs`, with ±12.5% jitter so that retries do not all arrive at once. */
-export const backOffMs = (attempts: number, maxMs = 1_800_000): number =>
-  Math.round(Math.min(maxMs, 1_000 * 2 ** attempts) * (0.875 + Math.random() / 4));
+export const retryPauseMs = (attempts: number, maxMs = 1_800_000): number =>
+  Math.round(backOffMs(attempts, { maxMs }) * (0.875 + Math.random() / 4));

@@ -19,7 +19,7 @@ import type { DeliveryFailure } from '@perennial/store/delivery/port';
 import type { NotificationQueue } from '@perennial/store/health/repository';
 import type { NoticeRow } from '@perennial/store/notice/port';
 import type { Delivery } from '@perennial/store/ports';
-import { backOffMs, fallBackAfterMs, maxBackOffMs, retryPeriodMs } from './back-off.ts';
+import { retryPauseMs, fallBackAfterMs, maxBackOffMs, retryPeriodMs } from './back-off.ts';
 import { type DisableStore, disableWebhook } from './disable-webhook.ts';
 import { type ErasedStore, reportUnsent, withErasuresInWords } from './erased.ts';
 import type { MailRate } from './mail-rate.ts';
@@ -55,7 +55,7 @@ const expandOne = async (deps: DispatchDeps, row: NoticeRow, span: Span): Promis
       { notice: row.id, error: reasonOf(e), park },
       'failed to expand the event into deliveries',
     );
-    await store.notices.failed(row.id, reasonOf(e), now() + backOffMs(row.attempts), park);
+    await store.notices.failed(row.id, reasonOf(e), now() + retryPauseMs(row.attempts), park);
   }
 };
 
@@ -106,7 +106,7 @@ const recordFailure = async (
   const { store, now, logger } = deps;
   const { retryable = true, retryAfterMs = 0, destination } = e instanceof DeliveryFailed ? e : {};
   const [at, error] = [now(), errorText(e)];
-  const backOff = backOffMs(delivery.attempts, maxBackOffMs(delivery.channel));
+  const backOff = retryPauseMs(delivery.attempts, maxBackOffMs(delivery.channel));
   const park = !retryable || isOverdue(delivery, at);
   logger[park ? 'error' : 'warn']({ delivery: delivery.id, error: error.message, park }, 'delivery failed');
   if (destination === 'gone') await disableWebhook(store, delivery, at);

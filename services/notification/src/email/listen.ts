@@ -8,6 +8,7 @@ import { type Poller, poll } from '@perennial/service-kit/poll';
 import { resume } from './cursor.ts';
 import { retryDeferred } from './deferred.ts';
 import { type DrainDeps, drainMailbox, type Reading, saveCursor } from './drain.ts';
+import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type ListenDeps = DrainDeps & { allow: readonly string[] };
 
@@ -38,7 +39,7 @@ const listen = (deps: ListenDeps, channel: OpenChannel<'imap'>, pace: Pace): Pol
   };
   const fail = async (cause: unknown): Promise<void> => {
     const { message, text, needsAdministrator } = mailboxError(cause, channel.settings);
-    const pause = pace.retryMs * (needsAdministrator ? 300 : Math.min(60, 2 ** attempts++));
+    const pause = needsAdministrator ? 300 * pace.retryMs : backOffMs(attempts++, { firstMs: pace.retryMs, maxMs: 60 * pace.retryMs });
     [retryAt, reportedAt] = [performance.now() + pause - 5, 0];
     retry = setTimeout(poller.wake, pause);
     reading?.mailbox.close();

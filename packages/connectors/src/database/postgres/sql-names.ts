@@ -1,30 +1,22 @@
-/** Finds the names in SQL that others wrote. Source: PostgreSQL documentation, "Lexical Structure". */
-
-const name = String.raw`(?:"(?:[^"]|"")+"|[\p{L}_][\p{L}\p{N}_$]*)`;
-const notNames = [
-  String.raw`--[^\n]*`,
-  String.raw`/\*.*?\*/`,
-  String.raw`[eE]'(?:[^'\\]|\\.|'')*'`,
-  `'(?:[^']|'')*'`,
-  String.raw`\$(?<tag>[\p{L}_][\p{L}\p{N}_]*|)\$.*?\$\k<tag>\$`,
-];
-const token = new RegExp(`${notNames.join('|')}|(?<first>${name})(?:\\s*\\.\\s*(?<second>${name}))?`, 'gsu');
-
-const folded = (text: string): string =>
-  text.startsWith('"')
-    ? text.slice(1, -1).replaceAll('""', '"')
-    : text.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase());
+/** Finds the names in SQL that others wrote. */
+import { isBlank, isName, lexSql, postgresName } from '@perennial/domain/sql/lexer';
 
 /** `name` or `prefix.name`, as the server reads them, with their place in the text. */
 export type SqlName = { prefix?: string; name: string; from: number; to: number };
 
-export const namesIn = (sql: string): SqlName[] =>
-  [...sql.matchAll(token)].flatMap(({ 0: text, index: from, groups: { first, second } = {} }) => {
-    if (first === undefined) return [];
-    const place = { from, to: from + text.length };
-    return [
-      second === undefined
-        ? { name: folded(first), ...place }
-        : { prefix: folded(first), name: folded(second), ...place },
-    ];
-  });
+export const namesIn = (sql: string): SqlName[] => {
+  const lexemes = lexSql('postgresql', sql).filter((one) => !isBlank(one));
+  const names: SqlName[] = [];
+  for (const [at, first] of lexemes.entries()) {
+    if (!isName(first) || first.start < (names.at(-1)?.to ?? 0)) continue;
+    const second = lexemes[at + 2];
+    const last = lexemes[at + 1]?.text === '.' && isName(second) ? second : first;
+    names.push({
+      ...(last !== first && { prefix: postgresName(first.text) }),
+      name: postgresName(last.text),
+      from: first.start,
+      to: last.start + last.text.length,
+    });
+  }
+  return names;
+};

@@ -23,6 +23,7 @@ import { surveyAtAgent } from '../survey/at-agent.ts';
 import { runTool } from '../tools/run.ts';
 import { type ExchangeOptions, exchange, type MessageBody, ReplyRefused } from './exchange.ts';
 import { type AgentSite, answerProbe, databaseUrlsOf } from './probe.ts';
+import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type AgentOptions = ExchangeOptions &
   LinkOptions & {
@@ -104,7 +105,7 @@ export const serveAgent = (options: AgentOptions): { stop: () => Promise<void> }
     content: Partial<MessageBody>,
     withResults = false,
   ): Promise<AgentReply | undefined> => {
-    for (let pause = retryMs; !signal.aborted; pause = Math.min(2 * pause, longestRetryMs)) {
+    for (let failures = 0; !signal.aborted; failures += 1) {
       const reported = refused.splice(0, 50);
       try {
         const report = checks && { ...checks.report(), ...(!withResults && { results: [] }) };
@@ -121,6 +122,7 @@ export const serveAgent = (options: AgentOptions): { stop: () => Promise<void> }
         refused.unshift(...reported);
         if (e instanceof ReplyRefused) refused.push(e.reason);
         if (!signal.aborted) log(`the vendor cannot be asked: ${messageOf(e)}`);
+        const pause = backOffMs(failures, { firstMs: retryMs, maxMs: longestRetryMs });
         await wait(pause, undefined, { signal }).catch(() => undefined);
       }
     }

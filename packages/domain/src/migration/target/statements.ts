@@ -1,42 +1,28 @@
-/** Splits a DDL script into statements and reads the names in them. Source: PostgreSQL documentation, "Lexical Structure". */
+/** Splits a DDL script into statements and reads the names in them. */
 import { tableName } from '../schema-info/table-name.ts';
 import { sqlName, sqlText } from './names.ts';
-
-const lexeme =
-  /\s+|--[^\n]*|\/\*[\s\S]*?\*\/|[eE]'(?:[^'\\]|\\[\s\S]|'')*'|'[^']*(?:''[^']*)*'|"(?:[^"]|"")*"|\$([A-Za-z_]\w*)?\$[\s\S]*?\$\1\$|[\w\u0080-\uffff][\w$\u0080-\uffff]*|[\s\S]/g;
-
-const tokensOf = (sql: string): string[] => sql.match(lexeme) ?? [];
-const isBlank = (token: string): boolean => /^(\s|--|\/\*)/.test(token);
+import { isBlank, lexSql, postgresName } from '../../sql/lexer.ts';
 
 /** Without their semicolons and the comments before them. */
 export const statementsOf = (script = ''): string[] => {
-  const statements: string[] = [];
-  let current = '';
-  for (const token of [...tokensOf(script), ';']) {
-    if (token !== ';') current += current === '' && isBlank(token) ? '' : token;
-    else if (current !== '') {
-      statements.push(current.trimEnd());
-      current = '';
-    }
+  const statements = [''];
+  for (const lexeme of lexSql('postgresql', script)) {
+    if (lexeme.text === ';') statements.push('');
+    else if (statements.at(-1) || !isBlank(lexeme)) statements[statements.length - 1] += lexeme.text;
   }
-  return statements;
+  return statements.flatMap((statement) => statement.trimEnd() || []);
 };
-
-const unquoted = (token: string): string =>
-  token.startsWith('"')
-    ? token.slice(1, -1).replaceAll('""', '"')
-    : token.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase());
 
 /** One space between tokens, so that patterns need not know about comments and line breaks. */
 const spaced = (statement: string): string =>
-  tokensOf(statement)
-    .filter((token) => !isBlank(token))
+  lexSql('postgresql', statement)
+    .flatMap((lexeme) => (isBlank(lexeme) ? [] : lexeme.text))
     .join(' ');
 
 const word = String.raw`(?:"(?:[^"]|"")*"|[^\s"(),.]+)`;
 const path = String.raw`${word}(?: \. ${word})?`;
 const list = String.raw`\( (${word}(?: , ${word})*) \)`;
-const namesIn = (text = ''): string[] => (text.match(new RegExp(word, 'g')) ?? []).map(unquoted);
+const namesIn = (text = ''): string[] => (text.match(new RegExp(word, 'g')) ?? []).map(postgresName);
 const pattern = (source: string): RegExp => new RegExp(`^${source}`, 'i');
 
 const allowed = pattern(
@@ -105,10 +91,13 @@ export const unvalidatedBy = (statement: string): string | undefined =>
 
 /** Replaces the schemas of qualified names. Where `to` returns '', the name loses its schema. */
 export const redirected = (statement: string, to: (schema: string) => string | undefined): string => {
-  const tokens = tokensOf(statement);
+  const lexemes = lexSql('postgresql', statement);
+  const tokens = lexemes.map(({ text }) => text);
   const out = [...tokens];
   let previous = '';
-  for (const [i, token] of tokens.entries()) {
+  for (const [i, lexeme] of lexemes.entries()) {
+    if (isBlank(lexeme)) continue;
+    const token = lexeme.text;
     const isRelation =
       tokens.slice(i + 1, i + 4).join('') === '::regclass' || /^nextval$/i.test(tokens[i - 2] ?? '');
     // After these words, two parts are a table and its column.
@@ -117,13 +106,13 @@ export const redirected = (statement: string, to: (schema: string) => string | u
       out[i] = sqlText(redirected(token.slice(1, -1).replaceAll("''", "'"), to));
     else if (
       (tokens[i + 1] === '.' && previous !== '.' && !isColumn) ||
-      (/^schema$/i.test(previous) && !isBlank(token))
+      /^schema$/i.test(previous)
     ) {
-      const schema = to(unquoted(token));
+      const schema = to(postgresName(token));
       if (schema === '' && tokens[i + 1] === '.') out.fill('', i, i + 2);
       else if (schema) out[i] = sqlName(schema);
     }
-    if (!isBlank(token)) previous = token;
+    previous = token;
   }
   return out.join('');
 };

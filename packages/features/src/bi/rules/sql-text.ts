@@ -4,42 +4,24 @@
  */
 import { type Message, msg } from '@perennial/messages/message';
 import type { Engine } from '../rules.ts';
+import { isBlank, type Lexeme, lexSql } from '@perennial/domain/sql/lexer';
 
 export const sqlParameters = ['from', 'to', 'today', 'time_zone', 'near_expiry_days'] as const;
 
-type Token = { kind: 'blank' | 'quoted' | 'unclosed' | 'parameter' | 'word' | 'sign'; text: string };
+type Token = { kind: Lexeme['kind'] | 'blank' | 'parameter'; text: string };
 
-const lexer = (comment: RegExp, quoted: RegExp, unclosed: RegExp): RegExp =>
-  new RegExp(
-    [
-      `(?<blank>\\s+|/\\*[\\s\\S]*?\\*/|${comment.source})`,
-      `(?<quoted>${quoted.source})`,
-      `(?<unclosed>/\\*|${unclosed.source})`,
-      /(?<parameter>:[A-Za-z_]\w*)|(?<word>[\p{L}\p{N}_][\p{L}\p{N}_$]*)|(?<sign>::|\$\d+|[\s\S])/u.source,
-    ].join('|'),
-    'guy',
-  );
-
-const lexers: Record<Engine, RegExp> = {
-  postgresql: lexer(
-    /--.*/,
-    /[Ee]'(?:[^'\\]|\\[\s\S]|'')*'|'[^']*'|"[^"]*"|\$(?<tag>(?:[A-Za-z_]\w*)?)\$[\s\S]*?\$\k<tag>\$/,
-    /['"]/,
-  ),
-  mysql: lexer(/--(?=\s|$).*|#.*/, /'(?:[^'\\]|\\[\s\S])*'|"(?:[^"\\]|\\[\s\S])*"|`[^`]*`/, /['"`]/),
-};
-
-const kinds = ['blank', 'quoted', 'unclosed', 'parameter', 'word'] as const;
-
-/** Without the semicolon that ends the statement. */
+/** Joins the lexemes of `::`, `:name` and `$1`, and leaves out the semicolon that ends the statement. */
 const tokensOf = (sql: string, engine: Engine): Token[] => {
-  const tokens = [...sql.matchAll(lexers[engine])].map(
-    ({ 0: text, groups }): Token => ({
-      kind: kinds.find((kind) => groups?.[kind]) ?? 'sign',
-      // A database reads a no-break or full-width space as part of a name.
-      text: groups?.blank ? text.replaceAll(/[^\S\n\t]/g, ' ') : text,
-    }),
-  );
+  const tokens: Token[] = [];
+  for (const lexeme of lexSql(engine, sql)) {
+    const [{ kind, text }, before] = [lexeme, tokens.at(-1)];
+    if (before?.text === ':' && /^[A-Za-z_]/.test(text) && kind === 'word')
+      tokens.splice(-1, 1, { kind: 'parameter', text: `:${text}` });
+    else if (before && /^(::|\$\d+)$/.test(before.text + text) && before.text.length === 1) before.text += text;
+    // A database reads a no-break or full-width space as part of a name.
+    else if (isBlank(lexeme)) tokens.push({ kind: 'blank', text: text.replaceAll(/[^\S\n\t]/g, ' ') });
+    else tokens.push({ kind, text });
+  }
   return tokens.slice(0, tokens.findLastIndex(({ kind, text }) => kind !== 'blank' && text !== ';') + 1);
 };
 

@@ -2,6 +2,7 @@
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { ErasureJob, ErasureRepository } from '@perennial/store/erasure/port';
+import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type EraseDeps = {
   store: { erasures: Pick<ErasureRepository, 'pending' | 'page' | 'failed'> };
@@ -22,7 +23,7 @@ const recordFailure = async (
 ): Promise<JobProgress> => {
   const { person, tenant, place, attempts } = job;
   const error = e instanceof Error ? e.message : String(e);
-  const waitMs = Math.min(maxBackOffMs, 1_000 * 2 ** attempts);
+  const waitMs = backOffMs(attempts, { maxMs: maxBackOffMs });
   logger.error({ person, tenant, step: place.step, attempts, error }, 'erasure failed; will retry');
   await store.erasures.failed(job, error, now() + waitMs);
   return { status: `Step ${place.step} failed and will be retried; the API shows the error`, waitMs };

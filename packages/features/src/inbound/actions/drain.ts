@@ -5,6 +5,7 @@ import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import { reportDelayed } from './delayed.ts';
 import type { InboundDeps } from './deps.ts';
 import { processInbound, toTriage } from './process.ts';
+import { backOffMs } from '@perennial/domain/time/back-off';
 
 type Leased = { message: InboundMessage; attempts: number };
 
@@ -26,7 +27,7 @@ const attempt = async (deps: InboundDeps, { message, attempts }: Leased): Promis
     const stalled = isOutage(err) && attempts >= quietAttempts && (await reportDelayed(deps, message));
     if (stalled) await store.inbound.finish(message, { ...toTriage(message, 'failed'), ticket: stalled });
     else if (isOutage(err) || attempts + 1 < maxAttempts)
-      await store.inbound.retry(message, now() + Math.min(1_000 * 2 ** attempts, 30_000));
+      await store.inbound.retry(message, now() + backOffMs(attempts, { maxMs: 30_000 }));
     else await store.inbound.finish(message, toTriage(message, 'failed'));
   }
 };

@@ -2,6 +2,7 @@ import { type Job, type JobProgress, jobDone } from '@perennial/domain/backgroun
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endIssue, openIssue } from './issue-ticket.ts';
+import { backOffMs } from '@perennial/domain/time/back-off';
 
 const maxBackOffMs = 600_000;
 
@@ -19,7 +20,7 @@ export const trackMigrationIssue = async (deps: UseCaseDeps, job: Job): Promise<
     return { status: gone ? 'The issue is gone' : `Tracked in ticket ${ticket}` };
   } catch (e) {
     const error = e instanceof Error ? e.message : String(e);
-    const waitMs = Math.min(maxBackOffMs, 1_000 * 2 ** attempts);
+    const waitMs = backOffMs(attempts, { maxMs: maxBackOffMs });
     logger.warn({ issue: id, attempts, error }, "failed to open or end the migration's ticket; will retry");
     await store.migrationIssues.failed(task, error, now() + waitMs);
     return { status: "Failed and will be retried; the migration's page shows the error", waitMs };

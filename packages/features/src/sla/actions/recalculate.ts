@@ -9,6 +9,7 @@ import type { Logger } from '@perennial/service-kit/logger';
 import type { RunJob, RunTask } from '@perennial/store/run/port';
 import { keepsUntilOf, type RetargetDeps, retargetTicket } from './retarget-ticket.ts';
 import { targetsOf } from './targets.ts';
+import { backOffMs } from '@perennial/domain/time/back-off';
 
 /** `lanes`: how many tickets are updated concurrently. Default 8. */
 export type RecalculateDeps = RetargetDeps & { logger: Logger; lanes?: number };
@@ -74,7 +75,7 @@ const updateTicket = async (deps: RecalculateDeps, task: RunTask): Promise<boole
       { run: task.run.id, ticket: task.ticket, error, park },
       'failed to recalculate the SLA of the ticket',
     );
-    await store.runs.itemFailed(task.id, error, now() + Math.min(60_000, 500 * 2 ** task.attempts), park);
+    await store.runs.itemFailed(task.id, error, now() + backOffMs(task.attempts, { firstMs: 500, maxMs: 60_000 }), park);
     return true;
   }
 };

@@ -6,6 +6,7 @@ import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { errorText } from '@perennial/messages/coded-error';
 import type { KfSync } from '@perennial/store/wecom/row';
 import { contentOf, type KfDeps, recallDraft } from './kf-drafts.ts';
+import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type KfSyncDeps = KfDeps & { holder: string };
 
@@ -111,7 +112,7 @@ const syncAccount = async (deps: KfSyncDeps, sync: KfSync): Promise<boolean> => 
       'failed to fetch WeChat messages; will retry',
     );
     await store.channels.report(account, errorText(e));
-    const dueAt = now() + Math.min(maxBackOffMs, 1_000 * 2 ** sync.failures);
+    const dueAt = now() + backOffMs(sync.failures, { maxMs: maxBackOffMs });
     await store.wecomCallbacks.reschedule(sync, { dueAt, failures: sync.failures + 1 });
     return false;
   }
