@@ -16,6 +16,7 @@ test.each([
   ["const label = locale === 'en' ? name : nameZh;", /format\/name/],
   ['const pause = Math.min(60_000, 500 * 2 ** attempts);', /backOffMs/],
   ['const bare = sql.replaceAll(/--[^\\n]*/g, "");', /lexSql/],
+  ['const query = useInfiniteQuery(options);', /usePagedList/],
 ])('rejects %s', (source, rule) => {
   expect(rulesBrokenBy('api.ts', source)).toEqual([expect.stringMatching(rule)]);
   expect(rulesBrokenBy('api.test.ts', source)).toEqual([]);

@@ -75,6 +75,11 @@ const retiredWays: RetiredWay[] = [
     ],
     rule: 'read SQL with lexSql or tokensOf of @perennial/domain/sql',
   },
+  {
+    pattern: /\b(useInfiniteQuery|infiniteQueryOptions|infiniteQueryKey)\b/,
+    allowed: [/^services\/console\/src\/web\/api\/paging\.ts$/],
+    rule: 'read a list in pages with usePagedList, and show it with PagedList or DataTable',
+  },
 ];
 
 /** Test tools, benchmarks and demos may do a job in their own way. */

@@ -167,7 +167,6 @@ export const pages = {
   'state': 'State',
   'recommendations': 'Recommendations',
   'decided': '{n} of {count} decided',
-  'older': 'Show older',
   'empty': 'No assessments yet',
   'empty.about':
     'An assessment rates a site’s architecture or processes, and recommends improvements with their cost and benefit.',

@@ -164,7 +164,6 @@ export const pages = {
   'state': '状态',
   'recommendations': '建议',
   'decided': '已决定 {n}/{count}',
-  'older': '显示更早的',
   'empty': '还没有评估',
   'empty.about': '评估会对站点的架构或流程逐项评级，并给出附有成本和收益的改进建议。',
   'open': '新建评估',

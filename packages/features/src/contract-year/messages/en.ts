@@ -41,7 +41,6 @@ export const pages = {
   'filter.all': 'All',
   'allCustomers': 'All customers',
   'allOwners': 'All owners',
-  'more': 'Show more',
   'done': '{done} of {total}',
   'empty': 'No contract years',
   'emptyHint': 'A year appears within a minute of its contract being applied, and 30 days before it starts.',

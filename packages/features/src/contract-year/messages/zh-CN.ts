@@ -44,7 +44,6 @@ export const pages = {
   'filter.all': '全部',
   'allCustomers': '全部客户',
   'allOwners': '全部责任人',
-  'more': '显示更多',
   'done': '{done} / {total}',
   'empty': '暂无合同年度',
   'emptyHint': '合同生效后一分钟内，或年度开始前 30 天，合同年度会出现在这里。',

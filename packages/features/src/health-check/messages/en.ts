@@ -175,7 +175,6 @@ export const pages = {
   'empty': 'No health checks yet',
   'empty.vendor': 'Give a contract a plan, or run a check now.',
   'empty.customer': 'Reports appear here once an engineer has signed them.',
-  'older': 'Show older',
   'reports': 'Reports',
   'plans': 'Plans',
   'plans.none': 'No contracts yet.',

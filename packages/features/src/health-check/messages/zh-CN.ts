@@ -172,7 +172,6 @@ export const pages = {
   'empty': '暂无巡检记录',
   'empty.vendor': '请为合同制定巡检计划，或立即巡检。',
   'empty.customer': '工程师签署后，巡检报告将显示在这里。',
-  'older': '显示更早的记录',
   'reports': '巡检报告',
   'plans': '巡检计划',
   'plans.none': '暂无合同。',

@@ -123,7 +123,6 @@ export const pages = {
   'owner': 'Owner',
   'origin': 'Source',
   'opened': 'Opened',
-  'more': 'Show more',
   'empty': 'No problems',
   'emptyHint':
     'Every P1 incident proposes a problem, and so does a fault that occurs three times in 30 days.',

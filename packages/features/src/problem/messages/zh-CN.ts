@@ -123,7 +123,6 @@ export const pages = {
   'owner': '责任人',
   'origin': '来源',
   'opened': '创建时间',
-  'more': '显示更多',
   'empty': '暂无问题',
   'emptyHint': '每个 P1 故障，以及 30 天内发生三次的同类故障，都会自动生成问题建议。',
   'emptyForCustomer': '我们对贵方故障开展根因分析后，会显示在这里。',

@@ -5,7 +5,6 @@ export const recovery = {
   'ticket': 'Ticket',
   'reason': 'Reason',
   'overdue': 'Overdue',
-  'more': 'Show more',
   'backup': 'Backup',
   'backups': 'Reported backups',
   'backups.noSites': 'No sites yet',

@@ -8,7 +8,6 @@ export const recovery = {
   'ticket': '工单',
   'reason': '原因',
   'overdue': '已逾期',
-  'more': '显示更多',
   'backup': '备份',
   'backups': '已上报的备份',
   'backups.noSites': '暂无站点',

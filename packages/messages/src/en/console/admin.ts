@@ -149,6 +149,7 @@ export const admin = {
   'adminTab.secrets': 'Secrets',
   'adminTab.start': 'Set-up checklist',
   'list.filter': 'Filter',
+  'list.more': 'Show more',
   'list.noMatch': 'No matches',
   'list.noMatchHint': 'Try fewer or different words.',
   'page.chat': 'Chat',

@@ -9,7 +9,6 @@ export const article = {
   'article.view.withdrawn': 'Withdrawn',
   'article.view.misses': 'Searches without results',
   'article.search': 'Search articles',
-  'article.more': 'Show more',
   'article.none': 'No articles yet',
   'article.noneHint': 'Write one, or open a solved ticket and choose “Make an article”.',
   'article.noneForReaders': 'Guides and solutions to known problems will appear here.',

@@ -26,7 +26,6 @@ export const common = {
   'common.inactive': 'Inactive',
   'common.time': 'Time',
   'common.record': 'Record',
-  'common.nextPage': 'Next page',
   'common.encoding': 'Encoding (if it is not detected)',
   'common.chooseAFile': 'Choose a file',
   'common.import': 'Import',

@@ -84,7 +84,6 @@ export const migration = {
   'migrationList.empty': 'No migrations',
   'migrationList.emptyHint':
     'A migration copies a customer’s data into your ERP, verifies it and cuts over. An engineer or a lead starts one.',
-  'migrationList.firstPage': 'First page',
   'launch.migration': 'New migration',
   'migration.totals': 'Business totals',
   'migration.totalGroup': 'Group',

@@ -5,7 +5,6 @@ export const record = {
   'record.reason': 'Outcome, or reason for the change',
   'record.overdue': 'Overdue',
   'record.empty': 'No records',
-  'record.more': 'Show more',
   'record.openedAt': 'Created',
   'record.closedAt': 'Closed',
   'record.outcome': 'Outcome',

@@ -13,7 +13,6 @@ export const delivery = {
   'change.none': 'No changes',
   'change.how':
     'Record every change to a customer’s configuration, interfaces or data here, and have it signed before you make it.',
-  'change.older': 'Load older changes',
   'change.kind': 'Type',
   'change.risk': 'Risk class',
   'change.signers.standard':

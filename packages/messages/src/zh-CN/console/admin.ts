@@ -150,6 +150,7 @@ export const admin = {
   'adminTab.secrets': '凭据',
   'adminTab.start': '初始设置',
   'list.filter': '筛选',
+  'list.more': '显示更多',
   'list.noMatch': '没有匹配的记录',
   'list.noMatchHint': '请减少或更换关键词。',
   'page.chat': '在线客服',

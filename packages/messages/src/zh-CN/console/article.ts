@@ -12,7 +12,6 @@ export const article = {
   'article.view.withdrawn': '已下架',
   'article.view.misses': '无结果的搜索',
   'article.search': '搜索文章',
-  'article.more': '加载更多',
   'article.none': '还没有文章',
   'article.noneHint': '可以新建文章，也可以在已解决的工单上点击“转为文章”。',
   'article.noneForReaders': '操作指南和常见问题的解决方法将发布在这里。',

@@ -29,7 +29,6 @@ export const common = {
   'common.inactive': '已停用',
   'common.time': '时间',
   'common.record': '记录',
-  'common.nextPage': '下一页',
   'common.encoding': '文件编码（无法识别时填写）',
   'common.chooseAFile': '请选择文件',
   'common.import': '导入',

@@ -85,7 +85,6 @@ export const migration = {
   'migrationList.tables': '已验证的表',
   'migrationList.empty': '暂无迁移任务',
   'migrationList.emptyHint': '迁移会将客户数据复制到新 ERP，校验后完成割接，由工程师或组长发起。',
-  'migrationList.firstPage': '返回首页',
   'launch.migration': '新建迁移',
   'migration.totals': '业务合计核对',
   'migration.totalGroup': '核对项',

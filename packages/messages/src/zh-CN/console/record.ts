@@ -8,7 +8,6 @@ export const record = {
   'record.reason': '说明（完成情况或变更原因）',
   'record.overdue': '已逾期',
   'record.empty': '暂无记录',
-  'record.more': '显示更多',
   'record.openedAt': '创建时间',
   'record.closedAt': '关闭时间',
   'record.outcome': '处理结果',

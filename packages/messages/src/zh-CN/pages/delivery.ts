@@ -15,7 +15,6 @@ export const delivery = {
   'change.create': '创建变更',
   'change.none': '暂无变更',
   'change.how': '对客户的配置、接口或数据做任何变更前，请先在此登记并完成签署。',
-  'change.older': '加载更早的变更',
   'change.kind': '类型',
   'change.risk': '风险等级',
   'change.signers.standard': '由质量负责人和客户负责人签署，实施人可以自行验证。',

@@ -1,14 +1,7 @@
 /** The typed client of intake and notification, authenticated by the session cookie. */
-import {
-  ApiError,
-  type Client,
-  createClient,
-  type IfMatch,
-  type Input,
-  type Path,
-  type Result,
-} from '@perennial/client/client';
+import { ApiError, type Client, createClient, type IfMatch, type Input, type Path, type Result, type Query, type RequestOptions } from '@perennial/client/client';
 import { languageHeader } from '../i18n/lang.ts';
+import { type Position } from './paging.ts';
 
 /** The services' errors name sites by their ids. */
 const withNamesInProblem = async (response: Response): Promise<Response> => {
@@ -22,8 +15,20 @@ const withNamesInProblem = async (response: Response): Promise<Response> => {
   return new Response(JSON.stringify(await rewordProblem(await response.json())), response);
 };
 
+type GetInput<P extends string> = Input<'get', P> & RequestOptions;
+
+/** The client's `get`, which also requires a position if the route returns pages. */
+type Get = <P extends Path<'get'>>(
+  path: P,
+  ...input: 'cursor' extends keyof Query<'get', P>
+    ? [input: GetInput<P> & { query: Position }]
+    : Record<never, never> extends Input<'get', P>
+      ? [input?: GetInput<P>]
+      : [input: GetInput<P>]
+) => Promise<Result<'get', P>>;
+
 /** A network failure is an `ApiError` with status 0. */
-export const api: Client<true> = createClient<true>({
+export const api = createClient<true>({
   baseUrl: '',
   fetch: (url, init) =>
     fetch(url, { ...init, headers: { ...init.headers, ...languageHeader() } })
@@ -31,7 +36,7 @@ export const api: Client<true> = createClient<true>({
         throw init.signal?.aborted ? error : new ApiError(0, undefined);
       })
       .then(withNamesInProblem),
-});
+}) as Omit<Client<true>, 'get'> & { get: Get };
 
 type FormInput<P extends string> = Omit<Input<'post', P>, 'body'> & {
   body: object;
@@ -48,18 +53,6 @@ export const postForm = api.post as unknown as <P extends Path<'post'>>(
 /** Get it before the data that the edit is based on. `record` is a type and an id: `problem/PB-7`. */
 export const fetchEtag = async (record: string): Promise<string> =>
   (await api.get('/v1/etag', { query: { record } })).etag;
-
-export const fetchAllPages = async <T>(
-  fetchPage: (position: { cursor?: string }) => Promise<{ items: T[]; nextCursor?: string }>,
-): Promise<T[]> => {
-  let page = await fetchPage({});
-  const items = [...page.items];
-  while (page.nextCursor !== undefined) {
-    page = await fetchPage({ cursor: page.nextCursor });
-    items.push(...page.items);
-  }
-  return items;
-};
 
 /** For polls: they do not count as activity, so that an unattended session still ends. */
 export const background = { 'X-Background': '1' };

@@ -1,12 +1,13 @@
-/** A table of query results, with loading, empty and error states. */
+/** A table of query results, with loading, empty and error states, and the next page. */
 import { Table } from '@mantine/core';
 import type { ReactNode } from 'react';
-import { Empty, Failed, Loading } from './state.tsx';
+import { Empty } from './state.tsx';
+import { type ListQuery, PagedList } from './paged-list.tsx';
 
 export type Column<T> = readonly [heading: string, cell: (row: T) => ReactNode];
 
 type Props<T> = {
-  query: { data: { items: readonly T[] } | undefined; error?: Error | null; refetch?: () => unknown };
+  query: ListQuery<T>;
   keyOf: (row: T) => string;
   /** Heading and cell of each column; a heading is its key, too. */
   columns: readonly Column<T>[];
@@ -16,12 +17,8 @@ type Props<T> = {
   minWidth?: number;
 };
 
-export const DataTable = <T,>({ query, keyOf, columns, none, how, minWidth }: Props<T>) => {
-  const { data, error, refetch } = query;
-  if (error) return <Failed error={error} retry={() => void refetch?.()} />;
-  if (!data) return <Loading />;
-  if (data.items.length === 0) return <Empty title={none}>{how}</Empty>;
-  return (
+export const DataTable = <T,>({ query, keyOf, columns, none, how, minWidth }: Props<T>) => (
+<PagedList query={query} empty={<Empty title={none}>{how}</Empty>}>{(items) => (
     <Table.ScrollContainer
       minWidth={minWidth ?? (columns.length > 4 ? 640 : 560)}
       scrollAreaProps={{ viewportProps: { tabIndex: 0 } }}
@@ -35,7 +32,7 @@ export const DataTable = <T,>({ query, keyOf, columns, none, how, minWidth }: Pr
           </Table.Tr>
         </Table.Thead>
         <Table.Tbody>
-          {data.items.map((row) => (
+          {items.map((row) => (
             <Table.Tr key={keyOf(row)}>
               {columns.map(([heading, cell]) => (
                 <Table.Td key={heading} style={{ overflowWrap: 'anywhere' }}>
@@ -47,5 +44,5 @@ export const DataTable = <T,>({ query, keyOf, columns, none, how, minWidth }: Pr
         </Table.Tbody>
       </Table>
     </Table.ScrollContainer>
-  );
-};
+)}</PagedList>
+);

@@ -1,4 +1,4 @@
-/** A `DataTable` over a list that is fully loaded, with a text filter, a toolbar and paging. */
+/** A `DataTable` with a toolbar, and with a text filter and page numbers for the rows that are loaded. */
 
 import { Group, Pagination, Stack, Text, TextInput } from '@mantine/core';
 import { IconSearch } from '@tabler/icons-react';
@@ -6,9 +6,10 @@ import { type ReactNode, useState } from 'react';
 import { useT } from '../i18n/hooks.ts';
 import { type Column, DataTable } from './data-table.tsx';
 import { usePinyin } from './pinyin.ts';
+import { type ListQuery, ShowMore } from './paged-list.tsx';
 
 type Props<T> = {
-  query: Parameters<typeof DataTable<T>>[0]['query'];
+  query: ListQuery<T>;
   keyOf: (row: T) => string;
   /** The texts that the filter searches. */
   textOf: (row: T) => readonly (string | undefined)[];
@@ -79,6 +80,7 @@ export const FilteredTable = <T,>({ query, textOf, filters, actions, ...table }:
           />
         </Group>
       )}
+      <ShowMore query={query} />
     </Stack>
   );
 };

@@ -38,7 +38,6 @@ const uploadLocalViews = async (): Promise<void> => {
 const normalized = (search: object): Record<string, unknown> =>
   Object.fromEntries(
     Object.entries(search)
-      .filter(([name]) => name !== 'cursor')
       .sort(([a], [b]) => a.localeCompare(b)),
   );
 

@@ -133,7 +133,6 @@ export const pages = {
   'noReports': 'No reports yet',
   'noReports.about': 'A report is kept whenever a dashboard is sent or exported.',
   'exported': 'Exported',
-  'older': 'Show older',
   'live': 'Open the dashboard',
   'report.about': 'Figures as of {at}. Rows are read from the ERP now.',
 } as const;

@@ -131,7 +131,6 @@ export const pages = {
   'noReports': '还没有报表',
   'noReports.about': '每次发送或导出仪表板，都会在这里留存一份报表。',
   'exported': '手动导出',
-  'older': '显示更早的',
   'live': '打开仪表板',
   'report.about': '数据截至 {at}，明细为实时查询',
 } satisfies Translation<typeof en.pages>;

@@ -36,7 +36,6 @@ export type AdminSearch = {
   action?: string;
   /** YYYY-MM-DD: events of this day and later. */
   since?: string;
-  cursor?: string;
 };
 
 export const adminSearch = ({
@@ -49,11 +48,10 @@ export const adminSearch = ({
   actor,
   action,
   since,
-  cursor,
 }: Record<string, unknown>): AdminSearch => {
   const known = adminTabs.find((one) => one === tab);
   return {
     ...(known ? { tab: known } : {}),
-    ...textIn({ person, state, ticket, webhook, stream, actor, action, since, cursor }),
+    ...textIn({ person, state, ticket, webhook, stream, actor, action, since }),
   };
 };

@@ -20,6 +20,7 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { contractQuery } from '../contract/index.ts';
 import { NextStep, Submit } from './actions.tsx';
 import { WhatIfForm } from './what-if.tsx';
+import { fetchAllPages } from '../../api/paging.ts';
 
 const route = getRouteApi('/annual-reviews/$id');
 const colors = { good: 'teal', bad: 'red', open: 'gray' };
@@ -35,7 +36,7 @@ const Submitted = ({ year }: { year: string }) => {
   const a = useMessages(annualMessages);
   const { data } = useQuery({
     queryKey: ['annual-reviews', 'of', year],
-    queryFn: ({ signal }) => api.get('/v1/annual-reviews', { query: { year }, signal }),
+    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/annual-reviews', { query: { year, ...page }, signal })) }),
   });
   return data?.items.length ? (
     <Alert color="gray" title={s('submitted')}>

@@ -30,6 +30,7 @@ import {
   upgradeQuery,
   waveQuery,
 } from '../upgrade/index.ts';
+import { firstPage } from '../../api/paging.ts';
 
 type Props = { approval: ApprovalDetail };
 
@@ -98,7 +99,7 @@ const SitesOfUpgrade = ({ run: { no, sites } }: { run: UpgradeDetail }) => {
   const query = useQuery({
     queryKey: ['upgrade', no, 'sites'],
     queryFn: ({ signal }) =>
-      api.get('/v1/upgrades/{no}/sites', { params: { no }, query: { limit: 50 }, signal }),
+      api.get('/v1/upgrades/{no}/sites', { params: { no }, query: { limit: 50, ...firstPage }, signal }),
   });
   if (!query.data) return <Pending query={query} />;
   const names = query.data.items.filter(({ wave }) => wave > 0).map(({ site }) => nameOf('sites', site));

@@ -1,8 +1,9 @@
 /** Queries and commands of approvals. The content to sign comes from intake and is sent back unchanged. */
 import type { Approval, Body, Challenge, Passkey } from '@perennial/client/client';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
-import { api, fetchAllPages, postForm } from '../../api/client.ts';
+import { api, postForm } from '../../api/client.ts';
 import { mayPass, statusOf } from '../../api/reporting.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 export type { Approval, Challenge, Passkey };
 

@@ -2,7 +2,7 @@
 import { Autocomplete, Group, Select, Stack, Tabs, TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { IconBook, IconPlus, IconSearch } from '@tabler/icons-react';
-import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '../../api/client.ts';
@@ -17,7 +17,7 @@ import { Highlighted } from '../search/index.ts';
 import { ArticleList, Row } from './list.tsx';
 import { Misses } from './misses.tsx';
 import { languageNames } from './properties.ts';
-import { articlesKey, articlesQuery, type Filter } from './queries.ts';
+import { articlesKey, useArticles, type Filter } from './queries.ts';
 import { type View, views } from './views.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/knowledge');
@@ -68,9 +68,7 @@ const Filters = ({
 }) => {
   const t = useT();
   const modules = useEntries('modules').map(({ id, name }) => ({ value: id, label: name }));
-  const known = useInfiniteQuery(articlesQuery({})).data?.pages.flatMap(({ items }) =>
-    items.flatMap(({ roles }) => roles),
-  );
+  const known = useArticles({}).data?.items.flatMap(({ roles }) => roles);
   const named = (label: string) => ({ 'placeholder': label, 'aria-label': label, 'w': 140 });
   const pick = (name: keyof Values) => ({
     value: values[name] ?? null,

@@ -1,16 +1,15 @@
 /** Articles as rows that link to them. */
-import { Button, Group, Text } from '@mantine/core';
+import { Group, Text } from '@mantine/core';
 import { IconFileText, IconThumbUp } from '@tabler/icons-react';
-import { useInfiniteQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
-import { Failed, Loading } from '../../parts/state.tsx';
 import classes from './article.module.css';
 import { Badges } from './badges.tsx';
-import { articlesQuery, type Filter, type Summary } from './queries.ts';
+import { useArticles, type Filter, type Summary } from './queries.ts';
+import { PagedList } from '../../parts/paged-list.tsx';
 
 type RowProps = { no: string; title: string; badges?: ReactNode; aside?: ReactNode; children: ReactNode };
 
@@ -64,23 +63,8 @@ const SummaryRow = ({ article }: { article: Summary }) => {
   );
 };
 
-export const ArticleList = ({ filter, empty }: { filter: Filter; empty: ReactNode }) => {
-  const t = useT();
-  const { data, error, refetch, hasNextPage, fetchNextPage } = useInfiniteQuery(articlesQuery(filter));
-  if (error) return <Failed error={error} retry={() => void refetch()} />;
-  if (!data) return <Loading />;
-  const articles = data.pages.flatMap(({ items }) => items);
-  if (articles.length === 0) return empty;
-  return (
-    <div>
-      {articles.map((article) => (
-        <SummaryRow key={article.no} article={article} />
-      ))}
-      {hasNextPage ? (
-        <Button variant="default" mt="md" onClick={() => void fetchNextPage()}>
-          {t('article.more')}
-        </Button>
-      ) : null}
-    </div>
-  );
-};
+export const ArticleList = ({ filter, empty }: { filter: Filter; empty: ReactNode }) => (
+  <PagedList query={useArticles(filter)} empty={empty}>
+    {(articles) => (<div>{articles.map((article) => (<SummaryRow key={article.no} article={article} />))}</div>)}
+  </PagedList>
+);

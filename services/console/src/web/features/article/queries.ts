@@ -1,6 +1,7 @@
 import type { Input, Result } from '@perennial/client/client';
-import { infiniteQueryOptions, keepPreviousData, queryOptions } from '@tanstack/react-query';
+import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
+import { usePagedList } from '../../api/paging.ts';
 
 export type Article = Result<'get', '/v1/articles/{no}'>;
 export type Summary = Result<'get', '/v1/articles'>['items'][number];
@@ -12,14 +13,12 @@ export type Filter = NonNullable<Input<'get', '/v1/articles'>['query']>;
 /** Invalidating this key refreshes everything about articles. */
 export const articlesKey = ['articles'] as const;
 
-export const articlesQuery = (filter: Filter) =>
-  infiniteQueryOptions({
+export const useArticles = (filter: Filter) =>
+  usePagedList({
     queryKey: [...articlesKey, 'list', filter],
-    queryFn: ({ signal, pageParam }) =>
-      api.get('/v1/articles', { query: { ...filter, ...pageParam }, signal }),
-    initialPageParam: {} as { cursor?: string },
-    getNextPageParam: ({ nextCursor }) => (nextCursor === undefined ? undefined : { cursor: nextCursor }),
-    placeholderData: keepPreviousData,
+    fetchPage: (position, signal) =>
+      api.get('/v1/articles', { query: { ...filter, ...position }, signal }),
+    keepsRows: true,
   });
 
 export const articleQuery = (no: string) =>

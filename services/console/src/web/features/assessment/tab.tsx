@@ -1,8 +1,6 @@
-import { Button, Group } from '@mantine/core';
 import { assessmentMessages, assessmentPages } from '@perennial/features/assessment/messages';
 import { assessmentKinds } from '@perennial/features/assessment/rules';
 import { IconReportAnalytics } from '@tabler/icons-react';
-import { useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
@@ -16,6 +14,8 @@ import { Rows, Section } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { StateBadge } from './shared.tsx';
+import { usePagedList } from '../../api/paging.ts';
+import { ShowMore } from '../../parts/paged-list.tsx';
 
 const Open = () => {
   const s = useMessages(assessmentPages);
@@ -58,17 +58,14 @@ export const AssessmentsTab = () => {
   const r = useMessages(assessmentMessages);
   const money = useMoney();
   const { can } = useMe();
-  const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
+  const query = usePagedList({
     queryKey: ['assessments', 'list'],
-    queryFn: ({ signal, pageParam }) =>
-      api.get('/v1/assessments', { query: { limit: 20, ...pageParam }, signal }),
-    initialPageParam: {},
-    getNextPageParam: ({ nextCursor: cursor }): { cursor?: string } | undefined =>
-      cursor ? { cursor } : undefined,
+    fetchPage: (position, signal) =>
+      api.get('/v1/assessments', { query: { limit: 20, ...position }, signal }),
     staleTime: 0,
   });
-  if (!data) return error ? <Failed error={error} /> : <Loading />;
-  const all = data.pages.flatMap(({ items }) => items);
+  if (!query.data) return query.error ? <Failed error={query.error} /> : <Loading />;
+  const all = query.data.items;
   const open = can('assessment.write') ? <Open /> : null;
   if (all.length === 0)
     return (
@@ -110,13 +107,7 @@ export const AssessmentsTab = () => {
           ],
         }))}
       />
-      {hasNextPage ? (
-        <Group>
-          <Button size="xs" variant="default" onClick={() => void fetchNextPage()}>
-            {s('older')}
-          </Button>
-        </Group>
-      ) : null}
+<ShowMore query={query} />
     </Section>
   );
 };

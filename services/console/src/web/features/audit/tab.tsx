@@ -2,7 +2,7 @@
 
 import { Alert, Button, Code, Group, Stack, Text, TextInput } from '@mantine/core';
 import type { AuditVerification, Query } from '@perennial/client/client';
-import { queryOptions, useMutation, useQuery } from '@tanstack/react-query';
+import { useMutation } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import type { FormEvent } from 'react';
 import { api } from '../../api/client.ts';
@@ -14,11 +14,12 @@ import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { todayIn } from '@perennial/messages/format/time';
+import { usePagedList } from '../../api/paging.ts';
 
-const auditQuery = (query: Query<'get', '/v1/audit/events'>) =>
-  queryOptions({
+const useAuditEvents = (query: Query<'get', '/v1/audit/events'>) =>
+  usePagedList({
     queryKey: ['admin', 'audit', query],
-    queryFn: ({ signal }) => api.get('/v1/audit/events', { query: { ...query, limit: 50 }, signal }),
+    fetchPage: (position, signal) => api.get('/v1/audit/events', { query: { ...query, limit: 50, ...position }, signal }),
   });
 
 const { useSearch, useNavigate } = getRouteApi('/admin');
@@ -44,15 +45,14 @@ export const Audit = () => {
   // Without a filter, show today's events rather than the oldest.
   const isAsked = [search.stream, search.actor, search.action, search.since].some(Boolean);
   const since = search.since ?? (isAsked ? undefined : todayIn(timeZone));
-  const { stream, actor, action, cursor } = search;
+  const { stream, actor, action } = search;
   const asked = {
     ...(stream ? { stream } : {}),
     ...(actor ? { actor } : {}),
     ...(action ? { action } : {}),
     ...(since ? { from: instantOf(`${since}T00:00`) } : {}),
-    ...(cursor ? { cursor } : {}),
   };
-  const query = useQuery(auditQuery(asked));
+  const query = useAuditEvents(asked);
   const verify = useMutation({
     mutationFn: () => api.get('/v1/audit/verify', { query: stream ? { stream } : {} }),
   });
@@ -117,11 +117,6 @@ export const Audit = () => {
           ],
         ]}
       />
-      {query.data?.nextCursor ? (
-        <TextLink to="/admin" search={{ ...search, cursor: query.data.nextCursor }} size="sm">
-          {t('common.nextPage')}
-        </TextLink>
-      ) : null}
     </Stack>
   );
 };

@@ -1,5 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
-import { api, fetchAllPages } from '../../api/client.ts';
+import { api } from '../../api/client.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 export const savedRepliesQuery = queryOptions({
   queryKey: ['saved-replies', 'all'],

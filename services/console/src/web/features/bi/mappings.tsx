@@ -5,7 +5,7 @@ import { erpMetricIds, metricOf } from '@perennial/features/bi/rules';
 import { IconPlugConnected } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { api, fetchAllPages, postForm, reasonHeader } from '../../api/client.ts';
+import { api, postForm, reasonHeader } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages } from '../../i18n/hooks.ts';
@@ -21,6 +21,7 @@ import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { EditMapping } from './mapping-form.tsx';
 import { sitesQuery } from './queries.ts';
 import { useSiteField } from './site-field.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 /** `id`: of the mapping that gets a new version. */
 const Upload = ({ id }: { id?: string }) => {

@@ -1,8 +1,8 @@
 /** Reports: a dashboard's figures as they were when it was sent or exported. */
-import { Button, Group, Stack, Text } from '@mantine/core';
+import { Button, Stack, Text } from '@mantine/core';
 import { biMessages, biPages, filtersText } from '@perennial/features/bi/messages';
 import { IconMailForward } from '@tabler/icons-react';
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '../../api/client.ts';
@@ -16,27 +16,26 @@ import { Rows } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { Drill, type Picked } from './drill.tsx';
 import { ChartGrid, tilesOf } from './grid.tsx';
+import { usePagedList } from '../../api/paging.ts';
+import { ShowMore } from '../../parts/paged-list.tsx';
 
 export const Reports = () => {
   const s = useMessages(biPages);
   const r = useMessages(biMessages);
   const instant = useInstant();
   const nameOf = useNameOf();
-  const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
+  const query = usePagedList({
     queryKey: ['dashboards', 'reports'],
-    queryFn: ({ signal, pageParam }) =>
-      api.get('/v1/dashboard-reports', { query: { limit: 50, ...pageParam }, signal }),
-    initialPageParam: {},
-    getNextPageParam: ({ nextCursor: cursor }): { cursor?: string } | undefined =>
-      cursor ? { cursor } : undefined,
+    fetchPage: (position, signal) =>
+      api.get('/v1/dashboard-reports', { query: { limit: 50, ...position }, signal }),
     staleTime: 0,
   });
-  if (!data) return error ? <Failed error={error} /> : <Loading />;
-  const reports = data.pages.flatMap(({ items }) => items);
+  if (!query.data) return query.error ? <Failed error={query.error} /> : <Loading />;
+  const reports = query.data.items;
   return (
     <Stack>
       <PageTitle title={s('tab.reports')} />
-      {reports.length === 0 && !hasNextPage ? (
+      {reports.length === 0 && !query.hasNextPage ? (
         <Empty title={s('noReports')} icon={IconMailForward}>
           {s('noReports.about')}
         </Empty>
@@ -58,13 +57,7 @@ export const Reports = () => {
           ],
         }))}
       />
-      {hasNextPage ? (
-        <Group>
-          <Button size="xs" variant="default" onClick={() => void fetchNextPage()}>
-            {s('older')}
-          </Button>
-        </Group>
-      ) : null}
+<ShowMore query={query} />
     </Stack>
   );
 };

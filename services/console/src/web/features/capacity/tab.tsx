@@ -5,7 +5,7 @@ import { formatAmount, kindOf } from '@perennial/features/capacity/rules';
 import { IconChartLine } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
-import { api, fetchAllPages } from '../../api/client.ts';
+import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
@@ -18,6 +18,7 @@ import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { CheckSetStatus } from '../check-set/index.ts';
 import { AddSample, SeriesSettings } from './forms.tsx';
+import { fetchAllPages } from '../../api/paging.ts';
 
 const { useSearch } = getRouteApi('/prevention');
 

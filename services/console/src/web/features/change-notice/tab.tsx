@@ -2,7 +2,6 @@
 
 import { Badge } from '@mantine/core';
 import type { ChangeNotice } from '@perennial/client/client';
-import { queryOptions, useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
@@ -12,11 +11,9 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
+import { usePagedList } from '../../api/paging.ts';
 
-const noticesQuery = queryOptions({
-  queryKey: ['change-notices'],
-  queryFn: ({ signal }) => api.get('/v1/change-notices', { query: { limit: 100 }, signal }),
-});
+const noticesKey = ['change-notices'];
 
 export const Acknowledgement = ({
   notice: { no, acknowledged, escalatedAt, calledOffAt },
@@ -52,7 +49,7 @@ export const Acknowledgement = ({
           send={(body, idempotencyKey) =>
             postForm('/v1/change-notices/{no}/acknowledge', { params: { no }, body, idempotencyKey })
           }
-          changes={noticesQuery.queryKey}
+          changes={noticesKey}
         />
       ) : null}
     </>
@@ -63,7 +60,10 @@ export const Notices = () => {
   const t = useT();
   const localized = useLocalized();
   const nameOf = useNameOf();
-  const query = useQuery(noticesQuery);
+  const query = usePagedList({
+ queryKey: [...noticesKey, 'list'],
+ fetchPage: (position, signal) => api.get('/v1/change-notices', { query: { limit: 100, ...position }, signal }),
+ });
   return (
     <DataTable
       query={query}

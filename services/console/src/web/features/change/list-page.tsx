@@ -1,9 +1,8 @@
 /** Change management: tabs for changes, notices, freezes and regulations. */
-import { Button, NativeSelect, Stack } from '@mantine/core';
+import { NativeSelect, Stack } from '@mantine/core';
 import { changeStates } from '@perennial/domain/change/rules';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { IconPlus } from '@tabler/icons-react';
-import { useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
@@ -18,7 +17,7 @@ import { Notices } from '../change-notice/index.ts';
 import { Freezes } from '../freeze/index.ts';
 import { Regulations } from '../regulation/index.ts';
 import { ChangeStateBadge, RiskBadge } from './badges.tsx';
-import { changesQuery } from './queries.ts';
+import { useChanges } from './queries.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/changes');
 
@@ -28,7 +27,7 @@ const Changes = () => {
   const [nameOf, navigate, search] = [useNameOf(), useNavigate(), useSearch()];
   const { can } = useMe();
   const state = changeStates.find((one) => one === search.state);
-  const query = useInfiniteQuery(changesQuery(state));
+  const query = useChanges(state);
   return (
     <Stack>
       <FilteredTable
@@ -88,15 +87,6 @@ const Changes = () => {
           ],
         ]}
       />
-      {query.hasNextPage ? (
-        <Button
-          variant="default"
-          loading={query.isFetchingNextPage}
-          onClick={() => void query.fetchNextPage()}
-        >
-          {d('change.older')}
-        </Button>
-      ) : null}
     </Stack>
   );
 };

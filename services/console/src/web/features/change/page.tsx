@@ -5,7 +5,7 @@ import { lastChecks } from '@perennial/domain/change/machine';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
-import { api, fetchAllPages } from '../../api/client.ts';
+import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useExplain } from '../../i18n/explain.ts';
@@ -25,6 +25,7 @@ import { ChangeActions } from './actions.tsx';
 import { ChangeStateBadge } from './badges.tsx';
 import { ChangeContent } from './content.tsx';
 import { changeQuery } from './queries.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 const Signatures = ({ no, state }: { no: string; state: string }) => {
   const t = useT();

@@ -1,15 +1,13 @@
 import type { Change } from '@perennial/client/client';
-import { infiniteQueryOptions, queryOptions } from '@tanstack/react-query';
+import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
+import { usePagedList } from '../../api/paging.ts';
 
-export const changesQuery = (state: Change['state'] | undefined) =>
-  infiniteQueryOptions({
+export const useChanges = (state: Change['state'] | undefined) =>
+  usePagedList({
     queryKey: ['changes', 'list', state],
-    queryFn: ({ pageParam: cursor, signal }) =>
-      api.get('/v1/changes', { query: { state, cursor, limit: 200 }, signal }),
-    initialPageParam: undefined as string | undefined,
-    getNextPageParam: ({ nextCursor }) => nextCursor,
-    select: ({ pages }) => ({ items: pages.flatMap(({ items }) => items) }),
+    fetchPage: (position, signal) =>
+      api.get('/v1/changes', { query: { state, ...position, limit: 200 }, signal }),
   });
 
 export const changeQuery = (no: string) =>

@@ -23,6 +23,7 @@ import { Legend, type Selection, YearGrid } from './grid.tsx';
 import { lookOf, StateBadge, YearBadge } from './parts.tsx';
 import { localDateOf } from '../../api/user-time.ts';
 import { localTitle } from '@perennial/messages/format/name';
+import { fetchAllPages } from '../../api/paging.ts';
 
 const { useParams, useSearch, useNavigate } = getRouteApi('/contract-years/$id');
 
@@ -72,7 +73,7 @@ const OtherYears = ({ year: { id, contract } }: Pick<Props, 'year'>) => {
   const navigate = useNavigate();
   const { data } = useQuery({
     queryKey: ['contract-years', 'of', contract],
-    queryFn: ({ signal }) => api.get('/v1/contract-years', { query: { contract, state: 'all' }, signal }),
+    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/contract-years', { query: { contract, state: 'all', ...page }, signal })) }),
   });
   const ids = [...new Set([id, ...(data?.items.map((one) => one.id) ?? [])])].sort();
   return ids.length < 2 ? null : (

@@ -1,11 +1,10 @@
 /** Every contract year, those that need attention first. A customer, or a link from a contract, goes straight to the running year. */
 
-import { Button, Group, Progress, SegmentedControl, Select, Stack, Text } from '@mantine/core';
+import { Group, Progress, SegmentedControl, Select, Stack, Text } from '@mantine/core';
 import type { ContractYearSummary } from '@perennial/client/client';
 import { contractYearPages } from '@perennial/features/contract-year/messages';
 import { yearMessages } from '@perennial/messages/contract-year';
 import { IconCalendarCheck } from '@tabler/icons-react';
-import { keepPreviousData, useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi, Navigate } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useEntries, useNameOf } from '../../api/directory.ts';
@@ -18,6 +17,7 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty } from '../../parts/state.tsx';
 import { YearBadge } from './parts.tsx';
 import { todayIn } from '@perennial/messages/format/time';
+import { usePagedList } from '../../api/paging.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/contract-years');
 
@@ -73,18 +73,14 @@ export const PortfolioPage = () => {
   const state =
     states.find((one) => one === search.state) ?? (isCustomer || search.contract ? 'all' : 'open');
   const filter = { ...search, state };
-  const query = useInfiniteQuery({
+  const query = usePagedList({
     queryKey: ['contract-years', 'list', filter],
-    queryFn: ({ signal, pageParam }) =>
-      api.get('/v1/contract-years', { query: { ...filter, ...pageParam }, signal }),
-    initialPageParam: {},
-    getNextPageParam: ({ nextCursor }): { cursor?: string } | null =>
-      nextCursor ? { cursor: nextCursor } : null,
-    select: ({ pages }) => ({ items: pages.flatMap(({ items }) => items), totals: pages[0]?.totals }),
-    placeholderData: keepPreviousData,
+    fetchPage: (position, signal) =>
+      api.get('/v1/contract-years', { query: { ...filter, ...position }, signal }),
+    keepsRows: true,
     staleTime: 0,
   });
-  const { items, totals } = query.data ?? {};
+  const [items, totals] = [query.data?.items, query.data?.first?.totals];
   const running =
     items?.filter(({ from, to, timeZone }) => from <= todayIn(timeZone) && todayIn(timeZone) <= to) ?? [];
   const [only, another] = running.length > 0 ? running : (items ?? []);
@@ -156,15 +152,6 @@ export const PortfolioPage = () => {
           minWidth={900}
         />
       )}
-      {query.hasNextPage ? (
-        <Button
-          variant="default"
-          loading={query.isFetchingNextPage}
-          onClick={() => void query.fetchNextPage()}
-        >
-          {s('more')}
-        </Button>
-      ) : null}
     </Stack>
   );
 };

@@ -2,7 +2,8 @@
 import type { Credit, CreditDetail } from '@perennial/client/client';
 import type { CreditCommandName } from '@perennial/domain/credit/rules';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
-import { api, fetchAllPages, postForm } from '../../api/client.ts';
+import { api, postForm } from '../../api/client.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 export type { Credit, CreditDetail };
 

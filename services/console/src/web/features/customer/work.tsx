@@ -16,7 +16,7 @@ import { Note } from '../../parts/note.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { Rows, useInbox } from '../inbox/index.ts';
-import { When } from '../ticket/index.ts';
+import { When } from '../../parts/instant.tsx';
 
 const kinds = [
   'ticket',

@@ -5,7 +5,7 @@ import { accountMessages } from '@perennial/features/statement/messages';
 import { IconPuzzle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { api, fetchAllPages, postForm } from '../../api/client.ts';
+import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
@@ -18,6 +18,7 @@ import { Rows } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { CustomizationState } from './badge.tsx';
+import { fetchAllPages } from '../../api/paging.ts';
 
 const Request = () => {
   const s = useMessages(customizationPages);

@@ -4,7 +4,7 @@ import { Badge, Group, Select, Stack, Text, TextInput } from '@mantine/core';
 import type { Delivery, Query } from '@perennial/client/client';
 import { deliveryEventName, recipientKindName } from '@perennial/messages/notifications';
 import { pagingMessages } from '@perennial/messages/paging';
-import { queryOptions, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
@@ -14,15 +14,15 @@ import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
-import { TextLink } from '../../parts/links.tsx';
 import { webhooksQuery } from '../webhook/index.ts';
+import { usePagedList } from '../../api/paging.ts';
 
 const deliveryStates = ['queued', 'sent', 'parked', 'held'] as const;
 
-const deliveriesQuery = (query: Query<'get', '/v1/deliveries'>) =>
-  queryOptions({
+const useDeliveries = (query: Query<'get', '/v1/deliveries'>) =>
+  usePagedList({
     queryKey: ['admin', 'deliveries', query],
-    queryFn: ({ signal }) => api.get('/v1/deliveries', { query, signal }),
+    fetchPage: (position, signal) => api.get('/v1/deliveries', { query: { ...query, ...position }, signal }),
     refetchInterval: 10_000,
   });
 
@@ -59,15 +59,15 @@ export const Deliveries = () => {
   const search = useSearch();
   const navigate = useNavigate();
   const state = deliveryStates.find((one) => one === search.state);
-  const { cursor, ticket, webhook } = search;
+  const { ticket, webhook } = search;
   const asked = {
     ...(state ? { state } : {}),
     ...(ticket ? { ticket } : {}),
     ...(webhook ? { webhook } : {}),
   };
-  const query = useQuery(deliveriesQuery({ ...asked, ...(cursor ? { cursor } : {}) }));
+  const query = useDeliveries(asked);
   const webhooks = useQuery({ ...webhooksQuery, enabled: can('register.read') });
-  /** Sets or clears a filter and returns to the first page. */
+  /** Sets or clears a filter. */
   const narrow = (name: keyof typeof asked, chosen: string | null): void => {
     const { [name]: _, ...rest } = asked;
     void navigate({ search: { tab: 'deliveries', ...rest, ...(chosen ? { [name]: chosen } : {}) } });
@@ -181,11 +181,6 @@ export const Deliveries = () => {
             : []),
         ]}
       />
-      {query.data?.nextCursor ? (
-        <TextLink to="/admin" search={{ ...search, cursor: query.data.nextCursor }} size="sm">
-          {t('common.nextPage')}
-        </TextLink>
-      ) : null}
     </Stack>
   );
 };

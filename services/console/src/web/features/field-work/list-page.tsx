@@ -1,18 +1,19 @@
 /** Visits as cards, which an engineer can read on a phone. */
-import { Anchor, Button, Card, Checkbox, Group, Select, SimpleGrid, Stack, Text } from '@mantine/core';
+import { Anchor, Card, Checkbox, Group, Select, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { Visit } from '@perennial/client/client';
 import { fieldSupportMessages } from '@perennial/features/field-work/messages';
 import { visitStates } from '@perennial/features/field-work/rules';
 import { IconMapPin } from '@tabler/icons-react';
-import { useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
-import { Empty, Failed, Loading } from '../../parts/state.tsx';
+import { Empty } from '../../parts/state.tsx';
 import { ArrivalDue, VisitState } from './badges.tsx';
+import { usePagedList } from '../../api/paging.ts';
+import { PagedList } from '../../parts/paged-list.tsx';
 
 const route = getRouteApi('/visits');
 
@@ -57,13 +58,10 @@ export const VisitsPage = () => {
   const search = route.useSearch();
   const state = visitStates.find((one) => one === search.state);
   const query = { ...(state && { state }), ...(search.engineer && { engineer: search.engineer }) };
-  const { data, error, refetch, hasNextPage, fetchNextPage } = useInfiniteQuery({
+  const list = usePagedList({
     queryKey: ['ticket', 'visits', query],
-    queryFn: ({ pageParam, signal }) => api.get('/v1/visits', { query: { ...query, ...pageParam }, signal }),
-    initialPageParam: {},
-    getNextPageParam: ({ nextCursor: cursor }) => (cursor ? { cursor } : undefined),
+    fetchPage: (position, signal) => api.get('/v1/visits', { query: { ...query, ...position }, signal }),
   });
-  const visits = data?.pages.flatMap(({ items }) => items);
   return (
     <Stack>
       <PageTitle title={t('page.visits')} />
@@ -86,22 +84,13 @@ export const VisitsPage = () => {
           />
         ) : null}
       </Group>
-      {error ? <Failed error={error} retry={() => void refetch()} /> : visits ? null : <Loading />}
-      {visits?.length === 0 ? (
-        <Empty title={f('visit.none')} icon={IconMapPin}>
+      <PagedList query={list} empty={<Empty title={f('visit.none')} icon={IconMapPin}>
           {f('visit.noneHint')}
-        </Empty>
-      ) : null}
-      <SimpleGrid cols={{ base: 1, md: 2, xl: 3 }} spacing="sm">
-        {visits?.map((visit) => (
+        </Empty>}>{(visits) => (<SimpleGrid cols={{ base: 1, md: 2, xl: 3 }} spacing="sm">
+        {visits.map((visit) => (
           <VisitCard key={visit.id} visit={visit} />
         ))}
-      </SimpleGrid>
-      {hasNextPage ? (
-        <Button variant="default" onClick={() => void fetchNextPage()}>
-          {t('record.more')}
-        </Button>
-      ) : null}
+      </SimpleGrid>)}</PagedList>
     </Stack>
   );
 };

@@ -4,6 +4,7 @@ import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query
 import { api, background, postForm } from '../../api/client.ts';
 import { instantOf } from '../../api/user-time.ts';
 import { type Field, type Form, given } from '../../parts/form/fields.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 /** Everything here is cached under `ticket`, so that a ticket's live changes refresh its panel. */
 export const changes = ['ticket'];
@@ -11,14 +12,14 @@ export const changes = ['ticket'];
 export const sessionsQuery = (query: Query<'get', '/v1/remote-sessions'>) =>
   queryOptions({
     queryKey: ['ticket', query.ticket, 'remote-sessions', query],
-    queryFn: ({ signal }) => api.get('/v1/remote-sessions', { query, signal, headers: background }),
+    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/remote-sessions', { query: { ...query, ...page }, signal, headers: background })) }),
     refetchInterval: 30_000,
   });
 
 export const visitsQuery = (query: Query<'get', '/v1/visits'>) =>
   queryOptions({
     queryKey: ['ticket', query.ticket, 'visits', query],
-    queryFn: ({ signal }) => api.get('/v1/visits', { query, signal }),
+    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/visits', { query: { ...query, ...page }, signal })) }),
   });
 
 export const visitQuery = (id: string) =>

@@ -1,7 +1,8 @@
 /** Installed and planned versions, and maintenance windows. */
 import type { FleetSite, SiteWindows } from '@perennial/client/client';
 import { queryOptions } from '@tanstack/react-query';
-import { api, fetchAllPages } from '../../api/client.ts';
+import { api } from '../../api/client.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 export type { FleetSite, SiteWindows };
 

@@ -5,7 +5,7 @@ import { textIn } from '../../parts/search.ts';
 export const fleetTabs = ['upgrades', 'versions', 'windows', 'notices'] as const;
 export type FleetTab = (typeof fleetTabs)[number];
 
-export type UpgradesSearch = { state?: UpgradeState; cursor?: string; tab?: FleetTab; site?: string };
+export type UpgradesSearch = { state?: UpgradeState; tab?: FleetTab; site?: string };
 
 export const upgradesSearch = ({ tab, state, ...rest }: Record<string, unknown>): UpgradesSearch => {
   const known = fleetTabs.find((one) => one === tab);
@@ -13,6 +13,6 @@ export const upgradesSearch = ({ tab, state, ...rest }: Record<string, unknown>)
   return {
     ...(known ? { tab: known } : {}),
     ...(isIn ? { state: isIn } : {}),
-    ...textIn({ cursor: rest.cursor, site: rest.site }),
+    ...textIn({ site: rest.site }),
   };
 };

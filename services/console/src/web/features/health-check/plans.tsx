@@ -4,7 +4,7 @@ import { healthCheckMessages, healthCheckPages } from '@perennial/features/healt
 import { intervals, itemKinds } from '@perennial/features/health-check/rules';
 import { defaultPlan } from '@perennial/features/health-check/rules/checklist';
 import { useQuery } from '@tanstack/react-query';
-import { api, fetchAllPages, reasonHeader } from '../../api/client.ts';
+import { api, reasonHeader } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { isReasonOptional } from '../../api/optional-reasons.ts';
@@ -18,6 +18,7 @@ import { Rows, Section } from '../../parts/report-table.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { contractsQuery } from '../contract/index.ts';
 import { useProbeFields } from './probe-fields.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 const EditPlan = ({ id, plan }: { id: string; plan: HealthCheckPlan | undefined }) => {
   const s = useMessages(healthCheckPages);

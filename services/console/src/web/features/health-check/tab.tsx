@@ -1,9 +1,9 @@
-import { Button, Group, Stack } from '@mantine/core';
+import { Stack } from '@mantine/core';
 import { healthCheckMessages, healthCheckPages } from '@perennial/features/health-check/messages';
 import { outcomes, reviewerRoles } from '@perennial/features/health-check/rules';
 import { signerMessages } from '@perennial/messages/signers';
 import { IconClipboardCheck } from '@tabler/icons-react';
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
@@ -25,6 +25,8 @@ import { rowsQuery } from '../register/index.ts';
 import { CheckState } from './badge.tsx';
 import { Plans } from './plans.tsx';
 import { todayIn } from '@perennial/messages/format/time';
+import { usePagedList } from '../../api/paging.ts';
+import { ShowMore } from '../../parts/paged-list.tsx';
 
 const Run = () => {
   const s = useMessages(healthCheckPages);
@@ -100,17 +102,14 @@ export const HealthChecksTab = () => {
   const s = useMessages(healthCheckPages);
   const r = useMessages(healthCheckMessages);
   const [nameOf, { can, customer }] = [useNameOf(), useMe()];
-  const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
+  const query = usePagedList({
     queryKey: ['health-checks', 'list'],
-    queryFn: ({ signal, pageParam }) =>
-      api.get('/v1/health-checks', { query: { limit: 20, ...pageParam }, signal }),
-    initialPageParam: {},
-    getNextPageParam: ({ nextCursor: cursor }): { cursor?: string } | undefined =>
-      cursor ? { cursor } : undefined,
+    fetchPage: (position, signal) =>
+      api.get('/v1/health-checks', { query: { limit: 20, ...position }, signal }),
     staleTime: 0,
   });
-  if (!data) return error ? <Failed error={error} /> : <Loading />;
-  const checks = data.pages.flatMap(({ items }) => items);
+  if (!query.data) return query.error ? <Failed error={query.error} /> : <Loading />;
+  const checks = query.data.items;
   const run = can('health-check.write') ? <Run /> : null;
   return (
     <Stack gap="lg">
@@ -141,13 +140,7 @@ export const HealthChecksTab = () => {
               ],
             }))}
           />
-          {hasNextPage ? (
-            <Group>
-              <Button size="xs" variant="default" onClick={() => void fetchNextPage()}>
-                {s('older')}
-              </Button>
-            </Group>
-          ) : null}
+<ShowMore query={query} />
         </Section>
       )}
       <Plans />

@@ -1,24 +1,22 @@
-import { Button, Stack } from '@mantine/core';
+import { Stack } from '@mantine/core';
 import { inboundMessages } from '@perennial/messages/inbound';
-import { useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { useMessages, useT } from '../../i18n/hooks.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import classes from './inbound.module.css';
 import { MessageView } from './message.tsx';
-import { messagesQuery } from './queries.ts';
+import { useInboundMessages } from './queries.ts';
 import { MessageRow } from './row.tsx';
+import { ShowMore } from '../../parts/paged-list.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/triage');
 
 const Messages = ({ list }: { list: 'waiting' | 'log' }) => {
-  const t = useT();
   const s = useMessages(inboundMessages);
-  const { data, error, refetch, hasNextPage, fetchNextPage } = useInfiniteQuery(
-    messagesQuery(list === 'waiting' ? 'triage' : undefined),
-  );
-  const messages = data?.pages.flatMap(({ items }) => items) ?? [];
+  const query = useInboundMessages(list === 'waiting' ? 'triage' : undefined);
+  const { data, error, refetch } = query;
+  const messages = data?.items ?? [];
   const { message: chosen } = useSearch();
   const navigate = useNavigate();
   const first = messages[0]?.id;
@@ -38,11 +36,7 @@ const Messages = ({ list }: { list: 'waiting' | 'log' }) => {
             <MessageRow key={message.id} message={message} isCurrent={message.id === chosen} />
           ))}
         </ul>
-        {hasNextPage ? (
-          <Button size="xs" variant="default" onClick={() => void fetchNextPage()}>
-            {t('common.nextPage')}
-          </Button>
-        ) : null}
+<ShowMore query={query} />
       </Stack>
       <MessageView key={chosen} id={chosen} />
     </div>

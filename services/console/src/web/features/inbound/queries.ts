@@ -1,6 +1,7 @@
 import type { InboundMessage } from '@perennial/client/client';
-import { infiniteQueryOptions, queryOptions } from '@tanstack/react-query';
+import { queryOptions } from '@tanstack/react-query';
 import { api, background } from '../../api/client.ts';
+import { usePagedList } from '../../api/paging.ts';
 
 export const inboundKey = ['inbound'];
 
@@ -12,17 +13,15 @@ export const summaryQuery = queryOptions({
   ...polled(20_000),
 });
 
-export const messagesQuery = (outcome?: InboundMessage['outcome']) =>
-  infiniteQueryOptions({
+export const useInboundMessages = (outcome?: InboundMessage['outcome']) =>
+  usePagedList({
     queryKey: [...inboundKey, 'list', outcome],
-    queryFn: ({ signal, pageParam: cursor }) =>
+    fetchPage: (position, signal) =>
       api.get('/v1/inbound', {
         signal,
         headers: background,
-        query: { ...(outcome && { outcome }), ...(cursor && { cursor }) },
+        query: { ...(outcome && { outcome }), ...position },
       }),
-    initialPageParam: '',
-    getNextPageParam: ({ nextCursor }) => nextCursor,
     ...polled(10_000),
   });
 

@@ -6,11 +6,11 @@ import { useEntries, useNameOf } from '../../api/directory.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { captionOf, KindIcon } from '../../parts/entry.tsx';
-import { Day, useInstant } from '../../parts/instant.tsx';
+import { Day, useInstant, When } from '../../parts/instant.tsx';
 import { LevelBadge } from '../../parts/level-badge.tsx';
 import { PathLink } from '../../parts/links.tsx';
 import { useNow } from '../../parts/now.ts';
-import { TurnBadge, When } from '../ticket/index.ts';
+import { TurnBadge } from '../ticket/index.ts';
 import classes from './inbox.module.css';
 import { RowAction } from './row-action.tsx';
 

@@ -17,6 +17,7 @@ import { FileDrop } from './file-drop.tsx';
 import { joining } from './joining.ts';
 import { entriesOf, type WrittenPlan, withoutEntries } from './mapping/tables.ts';
 import { connectionOf, useSending } from './uploads.tsx';
+import { firstPage } from '../../api/paging.ts';
 
 /** Each attempt has its own upload, so that a file that was taken out is not read. */
 const uploadName = (site: string): string =>
@@ -34,7 +35,7 @@ export const FromSheets = ({ onDraft }: { onDraft: (text: string) => void }) => 
   const [t, p, { timeZone }] = [useT(), useMessages(planFormMessages), useMe()];
   const [files, setFiles] = useState<File[]>([]);
   const sending = useSending();
-  const runs = useQuery({ queryKey: ['migrations', 'earlier'], queryFn: () => api.get('/v1/migrations') });
+  const runs = useQuery({ queryKey: ['migrations', 'earlier'], queryFn: () => api.get('/v1/migrations', { query: firstPage }) });
   const earlier =
     runs.data?.items.filter(({ terms, outcome }) => terms.loadOnly && outcome !== 'aborted') ?? [];
   const others = (some: readonly File[]): File[] =>

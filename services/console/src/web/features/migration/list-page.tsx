@@ -1,20 +1,19 @@
 /** The list of migrations. */
 
-import { Anchor, Badge, Group, Select, Stack, Table, Text } from '@mantine/core';
+import { Anchor, Badge, Select, Stack, Text } from '@mantine/core';
 import { showsRehearsal } from '@perennial/domain/migration/run/load/rules';
 import { runStates } from '@perennial/domain/migration/run/rules';
 import { IconPlus } from '@tabler/icons-react';
-import { useQuery } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
-import { ButtonLink, TextLink } from '../../parts/links.tsx';
+import { ButtonLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { flowColors } from '../../parts/run-colors.ts';
-import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { type Migration, runsQuery } from './queries.ts';
+import { type Migration, useMigrations } from './queries.ts';
+import { DataTable } from '../../parts/data-table.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/migrations');
 
@@ -23,46 +22,13 @@ const verified = ({ tables }: Migration): string =>
     ? '–'
     : `${tables.filter(({ state }) => state === 'verified' || state === 'sealed').length} / ${tables.length}`;
 
-const Row = ({ run }: { run: Migration }) => {
-  const t = useT();
-  const nameOf = useNameOf();
-  return (
-    <Table.Tr>
-      <Table.Td>
-        <Anchor component={Link} to={`/migrations/${run.no}`} size="sm" fw={600} data-row>
-          {run.no}
-        </Anchor>
-      </Table.Td>
-      <Table.Td>
-        <Text size="sm" lineClamp={1} title={run.title} miw={160}>
-          {run.title}
-        </Text>
-      </Table.Td>
-      <Table.Td>
-        <Badge size="sm" variant="light" color={flowColors[run.state]} tt="none">
-          {t(run.abort?.keepsRows ? 'migration.reloaded' : `runState.${run.state}`)}
-        </Badge>
-      </Table.Td>
-      <Table.Td>{run.outcome === undefined ? t(`migrationPhase.${run.phase}`) : '–'}</Table.Td>
-      <Table.Td ta="end">
-        {showsRehearsal(run) ? t('migration.inRehearsal', { text: verified(run) }) : verified(run)}
-      </Table.Td>
-      <Table.Td>{nameOf('customers', run.customer)}</Table.Td>
-      <Table.Td>{nameOf('sites', run.site)}</Table.Td>
-      <Table.Td>
-        <Instant at={run.updatedAt} />
-      </Table.Td>
-    </Table.Tr>
-  );
-};
-
 export const MigrationsPage = () => {
   const t = useT();
   const { can } = useMe();
   const search = useSearch();
   const navigate = useNavigate();
-  const { data, error, refetch } = useQuery(runsQuery(search));
-  const { cursor, ...filter } = search;
+  const nameOf = useNameOf();
+  const query = useMigrations(search);
   return (
     <Stack>
       <PageTitle
@@ -77,7 +43,7 @@ export const MigrationsPage = () => {
               value={search.state ?? null}
               data={runStates.map((state) => ({ value: state, label: t(`runState.${state}`) }))}
               onChange={(state) => {
-                const { state: _, ...rest } = filter;
+                const { state: _, ...rest } = search;
                 void navigate({ search: state === null ? rest : { ...rest, state } });
               }}
             />
@@ -89,45 +55,23 @@ export const MigrationsPage = () => {
           </>
         }
       />
-      {error ? <Failed error={error} retry={() => void refetch()} /> : null}
-      {!data && !error ? <Loading /> : null}
-      {data?.items.length === 0 ? (
-        <Empty title={t('migrationList.empty')}>{t('migrationList.emptyHint')}</Empty>
-      ) : null}
-      {data && data.items.length > 0 ? (
-        <Table.ScrollContainer minWidth={720}>
-          <Table verticalSpacing={6} fz="sm" highlightOnHover>
-            <Table.Thead>
-              <Table.Tr>
-                {[t('common.number'), t('common.name'), t('common.state'), t('common.phase')].map((name) => (
-                  <Table.Th key={name}>{name}</Table.Th>
-                ))}
-                <Table.Th ta="end">{t('migrationList.tables')}</Table.Th>
-                {[t('common.customer'), t('common.site'), t('common.updated')].map((name) => (
-                  <Table.Th key={name}>{name}</Table.Th>
-                ))}
-              </Table.Tr>
-            </Table.Thead>
-            <Table.Tbody>
-              {data.items.map((run) => (
-                <Row key={run.no} run={run} />
-              ))}
-            </Table.Tbody>
-          </Table>
-        </Table.ScrollContainer>
-      ) : null}
-      <Group>
-        {cursor === undefined ? null : (
-          <TextLink to="/migrations" search={filter} size="sm">
-            {t('migrationList.firstPage')}
-          </TextLink>
-        )}
-        {data?.nextCursor === undefined ? null : (
-          <TextLink to="/migrations" search={{ ...filter, cursor: data.nextCursor }} size="sm">
-            {t('common.nextPage')}
-          </TextLink>
-        )}
-      </Group>
+      <DataTable
+        query={query}
+        keyOf={({ no }) => no}
+        none={t('migrationList.empty')}
+        how={t('migrationList.emptyHint')}
+        minWidth={720}
+        columns={[
+          [t('common.number'), ({ no }) => (<Anchor component={Link} to={`/migrations/${no}`} size="sm" fw={600} data-row data-whole>{no}</Anchor>)],
+          [t('common.name'), ({ title }) => (<Text size="sm" lineClamp={1} title={title} miw={160}>{title}</Text>)],
+          [t('common.state'), ({ state, abort }) => (<Badge size="sm" variant="light" color={flowColors[state]} tt="none">{t(abort?.keepsRows ? 'migration.reloaded' : `runState.${state}`)}</Badge>)],
+          [t('common.phase'), ({ outcome, phase }) => (outcome === undefined ? t(`migrationPhase.${phase}`) : '–')],
+          [t('migrationList.tables'), (run) => showsRehearsal(run) ? t('migration.inRehearsal', { text: verified(run) }) : verified(run)],
+          [t('common.customer'), ({ customer }) => nameOf('customers', customer)],
+          [t('common.site'), ({ site }) => nameOf('sites', site)],
+          [t('common.updated'), ({ updatedAt }) => <Instant at={updatedAt} />],
+        ]}
+      />
     </Stack>
   );
 };

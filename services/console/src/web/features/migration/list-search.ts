@@ -2,9 +2,9 @@
 import { type RunState, runStates } from '@perennial/domain/migration/run/rules';
 import { textIn } from '../../parts/search.ts';
 
-export type MigrationsSearch = { state?: RunState; customer?: string; cursor?: string };
+export type MigrationsSearch = { state?: RunState; customer?: string };
 
-export const migrationsSearch = ({ state, customer, cursor }: Record<string, unknown>): MigrationsSearch => {
+export const migrationsSearch = ({ state, customer }: Record<string, unknown>): MigrationsSearch => {
   const known = runStates.find((one) => one === state);
-  return { ...(known ? { state: known } : {}), ...textIn({ customer, cursor }) };
+  return { ...(known ? { state: known } : {}), ...textIn({ customer }) };
 };

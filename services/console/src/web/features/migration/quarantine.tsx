@@ -4,7 +4,6 @@ import { Badge, Button, Card, Group, Select, Stack, Table, Text } from '@mantine
 import { heldRowStates } from '@perennial/domain/migration/row/rules';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { explainRejection } from '@perennial/messages/explain';
-import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useNameOf } from '../../api/directory.ts';
@@ -13,15 +12,15 @@ import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
-import { TextLink } from '../../parts/links.tsx';
-import { Empty, Failed, Loading } from '../../parts/state.tsx';
+import { Empty } from '../../parts/state.tsx';
 import { fixForm, textIn } from './fix-form.ts';
 import {
   type MigrationProgress,
   type QuarantinedRow,
-  quarantineQuery,
+  useHeldRows,
   useMigrationCommand,
 } from './queries.ts';
+import { PagedList } from '../../parts/paged-list.tsx';
 
 const nameOfRow = ({ table, chunk, ordinal }: QuarantinedRow) => ({ table, chunk, ordinal });
 
@@ -139,16 +138,10 @@ export const HeldRows = ({ no, tables }: { no: string; tables: MigrationProgress
   const t = useT();
   const search = useSearch();
   const navigate = useNavigate();
-  const { table, held: state, cursor } = search;
-  const { data, error, refetch } = useQuery(
-    quarantineQuery(no, {
-      ...(table ? { table } : {}),
-      ...(state ? { state } : {}),
-      ...(cursor ? { cursor } : {}),
-    }),
-  );
+  const { table, held: state } = search;
+  const query = useHeldRows(no, { ...(table && { table }), ...(state && { state }) });
   const choose = (name: 'table' | 'held', value: string | null): void => {
-    const { cursor: _, [name]: __, ...rest } = search;
+    const { [name]: _, ...rest } = search;
     void navigate({ search: value === null ? rest : { ...rest, [name]: value }, replace: true });
   };
   return (
@@ -173,24 +166,7 @@ export const HeldRows = ({ no, tables }: { no: string; tables: MigrationProgress
           onChange={(value) => choose('held', value)}
         />
       </Group>
-      {error ? <Failed error={error} retry={() => void refetch()} /> : null}
-      {!data && !error ? <Loading /> : null}
-      {data?.items.length === 0 ? (
-        <Empty title={t('quarantine.empty')}>{t('quarantine.emptyHint')}</Empty>
-      ) : null}
-      {data?.items.map((row) => (
-        <HeldRow key={row.id} no={no} row={row} />
-      ))}
-      {data?.nextCursor ? (
-        <TextLink
-          to="/migrations/$no"
-          params={{ no }}
-          search={{ ...search, cursor: data.nextCursor }}
-          size="sm"
-        >
-          {t('common.nextPage')}
-        </TextLink>
-      ) : null}
+      <PagedList query={query} empty={<Empty title={t('quarantine.empty')}>{t('quarantine.emptyHint')}</Empty>}>{(rows) => rows.map((row) => <HeldRow key={row.id} no={no} row={row} />)}</PagedList>
     </Stack>
   );
 };

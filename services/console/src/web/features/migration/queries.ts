@@ -11,15 +11,16 @@ import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { useFollowed } from '../../api/follow.ts';
 import { readAgain } from '../../api/refetch.ts';
+import { usePagedList } from '../../api/paging.ts';
 
 export type { Migration, MigrationDetail, MigrationProgress, QuarantinedRow };
 
 const keyOf = (no: string) => ['migration', no] as const;
 
-export const runsQuery = (query: Query<'get', '/v1/migrations'>) =>
-  queryOptions({
+export const useMigrations = (query: Query<'get', '/v1/migrations'>) =>
+  usePagedList({
     queryKey: ['migrations', query],
-    queryFn: ({ signal }) => api.get('/v1/migrations', { query, signal }),
+    fetchPage: (position, signal) => api.get('/v1/migrations', { query: { ...query, ...position }, signal }),
     refetchInterval: 10_000,
   });
 
@@ -42,11 +43,11 @@ export const reportQuery = (no: string) =>
   });
 
 /** A worker reads these rows from the database, so they are cached for a minute. */
-export const quarantineQuery = (no: string, query: Query<'get', '/v1/migrations/{no}/quarantine'>) =>
-  queryOptions({
+export const useHeldRows = (no: string, query: Query<'get', '/v1/migrations/{no}/quarantine'>) =>
+  usePagedList({
     queryKey: [...keyOf(no), 'quarantine', query],
-    queryFn: ({ signal }) =>
-      api.get('/v1/migrations/{no}/quarantine', { params: { no }, query: { ...query, limit: 25 }, signal }),
+    fetchPage: (position, signal) =>
+      api.get('/v1/migrations/{no}/quarantine', { params: { no }, query: { ...query, limit: 25, ...position }, signal }),
     staleTime: 60_000,
   });
 

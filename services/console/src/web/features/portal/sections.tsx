@@ -11,7 +11,9 @@ import { Failed } from '../../parts/state.tsx';
 import { useFieldRequests } from '../field-work/index.ts';
 import { Rows, useInbox } from '../inbox/index.ts';
 import { Incidents, StateBadge, useStatus } from '../monitor/index.ts';
-import { StateBadge as TicketState, TurnBadge, useLiveTickets, When } from '../ticket/index.ts';
+import { StateBadge as TicketState, TurnBadge, useLiveTickets } from '../ticket/index.ts';
+import { fetchAllPages } from '../../api/paging.ts';
+import { When } from '../../parts/instant.tsx';
 
 export const SystemStatus = () => {
   const s = useMessages(customerMessages);
@@ -61,11 +63,11 @@ const useComing = (): { events: Event[]; error: Error | undefined; isPending: bo
   const status = useStatus();
   const notices = useQuery({
     queryKey: ['change-notices', 'coming'],
-    queryFn: ({ signal }) => api.get('/v1/change-notices', { signal }),
+    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/change-notices', { query: { limit: 200, ...page }, signal })) }),
   });
   const visits = useQuery({
     queryKey: ['visits', 'coming'],
-    queryFn: ({ signal }) => api.get('/v1/visits', { query: { state: 'dispatched' }, signal }),
+    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/visits', { query: { state: 'dispatched', ...page }, signal })) }),
   });
   const events: Event[] = [];
   for (const { action, dueAt: at, title, kindName, link } of inbox.data?.items ?? [])

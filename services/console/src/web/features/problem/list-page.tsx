@@ -1,9 +1,8 @@
-import { Button, Select, Stack } from '@mantine/core';
+import { Select, Stack } from '@mantine/core';
 import type { ProblemSummary } from '@perennial/client/client';
 import { problemMessages, problemPages } from '@perennial/features/problem/messages';
 import { problemStates } from '@perennial/features/problem/rules';
 import { IconZoomQuestion } from '@tabler/icons-react';
-import { useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
@@ -18,6 +17,7 @@ import { TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty } from '../../parts/state.tsx';
 import { ProblemState, ticketNumbers } from './parts.tsx';
+import { usePagedList } from '../../api/paging.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/problems');
 
@@ -57,13 +57,9 @@ export const ProblemsPage = () => {
   const { can, customer } = useMe();
   const [search, navigate] = [useSearch(), useNavigate()];
   const state = problemStates.find((one) => one === search.state);
-  const query = useInfiniteQuery({
+  const query = usePagedList({
     queryKey: ['problems', 'list', state],
-    queryFn: ({ signal, pageParam }) => api.get('/v1/problems', { query: { state, ...pageParam }, signal }),
-    initialPageParam: {},
-    getNextPageParam: ({ nextCursor }): { cursor?: string } | null =>
-      nextCursor ? { cursor: nextCursor } : null,
-    select: ({ pages }) => ({ items: pages.flatMap(({ items }) => items) }),
+    fetchPage: (position, signal) => api.get('/v1/problems', { query: { state, ...position }, signal }),
     staleTime: 0,
   });
   const staffColumns: Column<ProblemSummary>[] = [
@@ -111,15 +107,6 @@ export const ProblemsPage = () => {
       ) : (
         <DataTable query={query} keyOf={({ no }) => no} columns={columns} none={s('empty')} minWidth={900} />
       )}
-      {query.hasNextPage ? (
-        <Button
-          variant="default"
-          loading={query.isFetchingNextPage}
-          onClick={() => void query.fetchNextPage()}
-        >
-          {s('more')}
-        </Button>
-      ) : null}
     </Stack>
   );
 };

@@ -11,17 +11,7 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import {
-  Deadline,
-  Heading,
-  More,
-  route,
-  SitePicker,
-  Status,
-  TicketLink,
-  useRecoveryT,
-  useSecurityT,
-} from './parts.tsx';
+import { Deadline, Heading, route, SitePicker, Status, TicketLink, useRecoveryT, useSecurityT } from './parts.tsx';
 
 const Severity = ({ severity, withdrawn }: Result<'get', '/v1/advisories'>['items'][number]) => {
   const s = useSecurityT();
@@ -106,7 +96,7 @@ const Advisories = ({ site }: { site: string | undefined }) => {
   const query = useQuery({
     queryKey: ['protection', 'advisories', site],
     queryFn: ({ signal }) => api.get('/v1/advisories', { query: { site }, signal }),
-    select: ({ items }) => ({ items: items.slice(0, shown), hasNextPage: items.length > shown }),
+    select: ({ items }) => ({ items: items.slice(0, shown), total: items.length }),
   });
   return (
     <Stack>
@@ -131,7 +121,7 @@ const Advisories = ({ site }: { site: string | undefined }) => {
         ) : null}
       </SitePicker>
       <DataTable
-        query={query}
+        query={{ ...query, hasNextPage: (query.data?.total ?? 0) > shown, fetchNextPage: () => setShown(shown + 100) }}
         keyOf={({ id }) => id}
         none={s('advisory.none')}
         how={s('advisory.how')}
@@ -154,9 +144,6 @@ const Advisories = ({ site }: { site: string | undefined }) => {
           [s('advisory.unknown'), ({ unknownSites }) => unknownSites],
           [s('advisory.due'), ({ dueAt }) => <Deadline at={dueAt} />],
         ]}
-      />
-      <More
-        of={{ hasNextPage: query.data?.hasNextPage === true, fetchNextPage: () => setShown(shown + 100) }}
       />
     </Stack>
   );

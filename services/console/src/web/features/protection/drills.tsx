@@ -1,5 +1,4 @@
 import { Stack } from '@mantine/core';
-import { useInfiniteQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { DataTable } from '../../parts/data-table.tsx';
@@ -9,18 +8,16 @@ import { TextLink } from '../../parts/links.tsx';
 import { CheckSetStatus } from '../check-set/index.ts';
 import { prerequisitesField } from '../readiness/index.ts';
 import { DrillPage, DrillStatus, Measured } from './drill.tsx';
-import { More, route, SitePicker, useRecoveryT } from './parts.tsx';
+import { route, SitePicker, useRecoveryT } from './parts.tsx';
 import { RecordDrill } from './record-drill.tsx';
+import { usePagedList } from '../../api/paging.ts';
 
 const Drills = ({ site }: { site: string | undefined }) => {
   const [t, navigate] = [useRecoveryT(), route.useNavigate()];
   const { can } = useMe();
-  const query = useInfiniteQuery({
+  const query = usePagedList({
     queryKey: ['protection', 'drills', site],
-    queryFn: ({ pageParam: cursor, signal }) => api.get('/v1/drills', { query: { site, cursor }, signal }),
-    initialPageParam: undefined as string | undefined,
-    getNextPageParam: ({ nextCursor }) => nextCursor,
-    select: ({ pages }) => ({ items: pages.flatMap(({ items }) => items) }),
+    fetchPage: (position, signal) => api.get('/v1/drills', { query: { site, ...position }, signal }),
     refetchInterval: 10_000,
   });
   return (
@@ -70,7 +67,6 @@ const Drills = ({ site }: { site: string | undefined }) => {
           [t('drill.requested'), ({ openedAt }) => <Instant at={openedAt} />],
         ]}
       />
-      <More of={query} />
     </Stack>
   );
 };

@@ -1,5 +1,5 @@
 /** What the tabs of backups, drills, security reviews and advisories share. */
-import { Badge, Button, Code, Group, Select, Title } from '@mantine/core';
+import { Badge, Code, Group, Select, Title } from '@mantine/core';
 import {
   type RecoveryT,
   recoveryTexts,
@@ -106,13 +106,4 @@ export const SitePicker = ({ children }: { children?: ReactNode }) => {
       <Group gap="xs">{children}</Group>
     </Group>
   );
-};
-
-export const More = ({ of }: { of: { hasNextPage: boolean; fetchNextPage: () => unknown } }) => {
-  const t = useRecoveryT();
-  return of.hasNextPage ? (
-    <Button variant="default" size="xs" w="fit-content" onClick={() => of.fetchNextPage()}>
-      {t('more')}
-    </Button>
-  ) : null;
 };

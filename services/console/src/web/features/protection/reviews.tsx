@@ -1,6 +1,6 @@
 import { Stack, Text } from '@mantine/core';
 import type { Body } from '@perennial/client/client';
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
@@ -13,8 +13,9 @@ import { TextLink } from '../../parts/links.tsx';
 import { CheckSetStatus } from '../check-set/index.ts';
 import { prerequisitesField } from '../readiness/index.ts';
 import { securityFields, withReason } from './forms.ts';
-import { More, route, SitePicker, Status, TicketLink, useRecoveryT, useSecurityT } from './parts.tsx';
+import { route, SitePicker, Status, TicketLink, useRecoveryT, useSecurityT } from './parts.tsx';
 import { ReviewPage } from './review.tsx';
+import { usePagedList } from '../../api/paging.ts';
 
 const IncidentButton = ({ site }: { site: string | undefined }) => {
   const [t, s] = [useRecoveryT(), useSecurityT()];
@@ -110,13 +111,10 @@ const StartReview = ({ site }: { site: string | undefined }) => {
 const Reviews = ({ site }: { site: string | undefined }) => {
   const [t, s, nameOf] = [useRecoveryT(), useSecurityT(), useNameOf()];
   const { can } = useMe();
-  const query = useInfiniteQuery({
+  const query = usePagedList({
     queryKey: ['protection', 'reviews', site],
-    queryFn: ({ pageParam: cursor, signal }) =>
-      api.get('/v1/security-reviews', { query: { site, cursor }, signal }),
-    initialPageParam: undefined as string | undefined,
-    getNextPageParam: ({ nextCursor }) => nextCursor,
-    select: ({ pages }) => ({ items: pages.flatMap(({ items }) => items) }),
+    fetchPage: (position, signal) =>
+      api.get('/v1/security-reviews', { query: { site, ...position }, signal }),
     refetchInterval: 10_000,
   });
   return (
@@ -148,7 +146,6 @@ const Reviews = ({ site }: { site: string | undefined }) => {
           [s('review.opened'), ({ openedAt }) => <Instant at={openedAt} />],
         ]}
       />
-      <More of={query} />
     </Stack>
   );
 };

@@ -1,9 +1,8 @@
 /** The default list of each record type, one tab per type. */
-import { Anchor, Button, Group, Select, Stack, Tabs } from '@mantine/core';
+import { Anchor, Group, Select, Stack, Tabs } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
 import { idOf, isStandard, type RecordType, statesOf } from '@perennial/domain/record/define';
 import { allRecordTypes } from '@perennial/features/record-types';
-import { useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
@@ -11,7 +10,7 @@ import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { AddRecord } from './forms.tsx';
-import { recordsQuery, type Shown } from './queries.ts';
+import { useRecords, type Shown } from './queries.ts';
 import { StateBadge, useLabel, useText } from './values.tsx';
 
 const route = getRouteApi('/records');
@@ -25,7 +24,7 @@ const RecordList = ({ type }: { type: RecordType }) => {
   const search = route.useSearch();
   const states = isStandard(type) ? statesOf(type) : [];
   const state = states.find((one) => one === search.state);
-  const query = useInfiniteQuery(recordsQuery(type, state));
+  const query = useRecords(type, state);
   const link = (record: Shown) => (
     <Anchor
       component={Link}
@@ -72,15 +71,6 @@ const RecordList = ({ type }: { type: RecordType }) => {
         columns={columns}
         none={t('record.empty')}
       />
-      {query.hasNextPage ? (
-        <Button
-          variant="default"
-          loading={query.isFetchingNextPage}
-          onClick={() => void query.fetchNextPage()}
-        >
-          {t('record.more')}
-        </Button>
-      ) : null}
     </Stack>
   );
 };

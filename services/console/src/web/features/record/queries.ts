@@ -1,7 +1,8 @@
 /** Requests for any record type. Their paths come from the type's definition, so the typed client cannot check them. */
 import type { RecordType } from '@perennial/domain/record/define';
-import { infiniteQueryOptions, queryOptions } from '@tanstack/react-query';
+import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
+import { usePagedList } from '../../api/paging.ts';
 
 export type Shown = {
   state?: string;
@@ -16,14 +17,11 @@ type Page = { items: Shown[]; nextCursor?: string };
 type Request = <T>(path: string, input: object) => Promise<T>;
 const { get, post } = api as unknown as Record<'get' | 'post', Request>;
 
-export const recordsQuery = ({ path }: RecordType, state: string | undefined) =>
-  infiniteQueryOptions({
+export const useRecords = ({ path }: RecordType, state: string | undefined) =>
+  usePagedList({
     queryKey: [path, 'list', state],
-    queryFn: ({ pageParam: cursor, signal }) =>
-      get<Page>(`/v1/${path}`, { query: { state, cursor, limit: 50 }, signal }),
-    initialPageParam: undefined as string | undefined,
-    getNextPageParam: ({ nextCursor }) => nextCursor,
-    select: ({ pages }) => ({ items: pages.flatMap(({ items }) => items) }),
+    fetchPage: (position, signal) =>
+      get<Page>(`/v1/${path}`, { query: { state, ...position, limit: 50 }, signal }),
   });
 
 export const recordQuery = ({ path }: RecordType, id: string) =>

@@ -53,6 +53,6 @@ export type Description<N extends RegisterName> = Editor<N> & {
 
 /** The first few names, and how many more there are. */
 export const someNames = ({ s, locale }: Context, names: readonly (string | undefined)[]): string => {
-  const list = listText(names.slice(0, 4), locale);
+  const list = listText(names.slice(0, 4).flatMap((one) => one ?? []), locale);
   return names.length > 4 ? s('list.andMore', { list, more: names.length - 4 }) : list;
 };

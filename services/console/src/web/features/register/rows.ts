@@ -3,8 +3,9 @@ import { ApiError } from '@perennial/client/client';
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
 import { absentEtag } from '@perennial/domain/version/rules';
 import { queryOptions } from '@tanstack/react-query';
-import { api, fetchAllPages, fetchEtag, problemOf, reasonHeader } from '../../api/client.ts';
+import { api, fetchEtag, problemOf, reasonHeader } from '../../api/client.ts';
 import { type Json, valueAt } from '../../parts/form/bind.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 export const rowsQuery = <N extends RegisterName>(name: N) =>
   queryOptions({

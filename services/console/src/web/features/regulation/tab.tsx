@@ -16,6 +16,7 @@ import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field, Values } from '../../parts/form/fields.ts';
 import { TextLink } from '../../parts/links.tsx';
+import { fetchAllPages } from '../../api/paging.ts';
 
 const optional = true;
 const half = true;
@@ -108,7 +109,7 @@ export const Regulations = () => {
   const { can } = useMe();
   const query = useQuery({
     queryKey: ['regulations', 'all'],
-    queryFn: ({ signal }) => api.get('/v1/regulations', { signal }),
+    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/regulations', { query: { ...page }, signal })) }),
   });
   return (
     <FilteredTable

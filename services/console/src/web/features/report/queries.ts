@@ -4,6 +4,7 @@ import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { type Answers, queries } from '../../api/reporting.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 export type Quarterly = Answers['reports']['quarterly'];
 export type Figure = Quarterly['report']['figures'][number];
@@ -25,7 +26,7 @@ export const actionsQuery = (contract: string) =>
   queryOptions({
     queryKey: ['improvements', contract],
     queryFn: ({ signal }) =>
-      api.get('/v1/improvements', { query: { contract }, signal }).then(({ items }) => items),
+      fetchAllPages((page) => api.get('/v1/improvements', { query: { contract, ...page }, signal })),
   });
 
 export const quarterlyQuery = (of: ReportInput) => queries.reports.quarterly.queryOptions(of);

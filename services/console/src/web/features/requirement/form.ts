@@ -12,6 +12,7 @@ import { choicesOf } from '../../parts/form/choices.ts';
 import { commaList } from '../../parts/form/codecs.ts';
 import type { Codec, Field, Form, Values } from '../../parts/form/fields.ts';
 import { editable, isTranslated, textFields, translateField } from './bilingual.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 type Kind = Requirement['tests'][number]['kind'];
 
@@ -113,7 +114,7 @@ export const useRequirementForm = (modules: RequirementList['modules'], old?: Re
   const regulations =
     useQuery({
       queryKey: ['regulations', 'choices'],
-      queryFn: ({ signal }) => api.get('/v1/regulations', { signal }),
+      queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/regulations', { query: { ...page }, signal })) }),
       enabled: !customer,
     }).data?.items ?? [];
   const kinds: Kind[] = customer

@@ -1,7 +1,6 @@
-import { Badge, Button, Group, Stack } from '@mantine/core';
+import { Badge, Group, Stack } from '@mantine/core';
 import type { Revalidation } from '@perennial/client/client';
 import { conclusionText, packMessages, packPages } from '@perennial/features/revalidation/messages';
-import { useInfiniteQuery } from '@tanstack/react-query';
 import { api, background } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
@@ -10,18 +9,15 @@ import { DataTable } from '../../parts/data-table.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
+import { usePagedList } from '../../api/paging.ts';
 
 type Filter = { site?: string; upgrade?: string };
 
 const useRevalidations = (filter: Filter) =>
-  useInfiniteQuery({
+  usePagedList({
     queryKey: ['revalidations', 'list', filter],
-    queryFn: ({ signal, pageParam }) =>
-      api.get('/v1/revalidations', { query: { ...filter, ...pageParam }, signal, headers: background }),
-    initialPageParam: {},
-    getNextPageParam: ({ nextCursor: cursor }): { cursor?: string } | undefined =>
-      cursor ? { cursor } : undefined,
-    select: ({ pages }) => ({ items: pages.flatMap(({ items }) => items) }),
+    fetchPage: (position, signal) =>
+      api.get('/v1/revalidations', { query: { ...filter, ...position }, signal, headers: background }),
     enabled: useMe().can('revalidation.read'),
     refetchInterval: 10_000,
     staleTime: 0,
@@ -64,11 +60,6 @@ const List = (filter: Filter) => {
           [t('common.state'), (one) => <Standing of={one} />],
         ]}
       />
-      {query.hasNextPage ? (
-        <Button variant="default" size="xs" onClick={() => void query.fetchNextPage()}>
-          {t('common.nextPage')}
-        </Button>
-      ) : null}
     </>
   );
 };

@@ -5,7 +5,7 @@ import { surveyMessages, surveyPages } from '@perennial/features/survey/messages
 import { trainingMessages } from '@perennial/features/training/messages';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { api, fetchAllPages } from '../../api/client.ts';
+import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
@@ -19,6 +19,7 @@ import { contractsQuery } from '../contract/index.ts';
 import { Figures, percent, score } from './figures.tsx';
 import { SurveyActions } from './forms.tsx';
 import { localDateOf } from '../../api/user-time.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 
 export const SurveyBadge = ({ state }: Pick<Survey, 'state'>) => (
   <Badge variant="light" color={state === 'open' ? 'blue' : 'gray'} miw="max-content">

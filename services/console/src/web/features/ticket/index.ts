@@ -3,4 +3,3 @@ export { QuickView } from './quick-view/button.tsx';
 export { StateBadge } from './state-badge.tsx';
 
 export { TurnBadge } from './turn-badge.tsx';
-export { When } from './when.tsx';

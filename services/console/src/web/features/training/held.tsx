@@ -5,7 +5,7 @@ import { accountMessages, priceText } from '@perennial/features/statement/messag
 import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
-import { api, fetchAllPages, postForm } from '../../api/client.ts';
+import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
@@ -15,6 +15,7 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Section } from '../../parts/section.tsx';
 import { SetPrice } from '../statement/index.ts';
 import { listText } from '@perennial/messages/format/name';
+import { fetchAllPages } from '../../api/paging.ts';
 
 const { useSearch } = getRouteApi('/training');
 

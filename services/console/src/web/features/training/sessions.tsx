@@ -1,16 +1,16 @@
 /** The list of training sessions, and the form that plans one. */
 
-import { Badge, Button, Group, Stack } from '@mantine/core';
+import { Badge, Group, Stack } from '@mantine/core';
 import type { TrainingSession } from '@perennial/client/client';
 import { trainingMethods } from '@perennial/domain/people/training/rules';
 import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { coursesQuery } from '../../api/training.ts';
-import { useMessages, useT } from '../../i18n/hooks.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -21,6 +21,7 @@ import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { HeldTrainings } from './held.tsx';
 import { RecordHeld } from './record-held.tsx';
+import { usePagedList } from '../../api/paging.ts';
 
 const [half, optional] = [true, true] as const;
 
@@ -129,23 +130,19 @@ export const PlanSession = ({ course }: { course?: string }) => {
 };
 
 export const SessionTable = ({ course }: { course?: string }) => {
-  const t = useT();
   const s = useMessages(trainingPages);
   const r = useMessages(trainingMessages);
   const nameOf = useNameOf();
-  const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
+  const query = usePagedList({
     queryKey: ['training', 'sessions', { course }],
-    queryFn: ({ signal, pageParam }) =>
-      api.get('/v1/training-sessions', { query: { ...(course && { course }), ...pageParam }, signal }),
-    initialPageParam: {},
-    getNextPageParam: ({ nextCursor: cursor }): { cursor?: string } | undefined =>
-      cursor ? { cursor } : undefined,
+    fetchPage: (position, signal) =>
+      api.get('/v1/training-sessions', { query: { ...(course && { course }), ...position }, signal }),
     staleTime: 0,
   });
   return (
     <>
       <DataTable
-        query={{ error, data: data && { items: data.pages.flatMap(({ items }) => items) } }}
+        query={query}
         keyOf={({ no }) => no}
         none={s('sessions.none')}
         how={s('session.about')}
@@ -164,11 +161,6 @@ export const SessionTable = ({ course }: { course?: string }) => {
           [r('field.state'), ({ state }) => <SessionBadge state={state} />],
         ]}
       />
-      {hasNextPage ? (
-        <Button variant="default" size="xs" onClick={() => void fetchNextPage()}>
-          {t('record.more')}
-        </Button>
-      ) : null}
     </>
   );
 };

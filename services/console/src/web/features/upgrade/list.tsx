@@ -2,7 +2,6 @@
 
 import { Badge, Group, Select, Stack } from '@mantine/core';
 import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
-import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
@@ -10,17 +9,16 @@ import { DataTable } from '../../parts/data-table.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { flowColors } from '../../parts/run-colors.ts';
-import { upgradesQuery } from './queries.ts';
+import { useUpgrades } from './queries.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/upgrades');
 
 export const UpgradeList = () => {
   const nameOf = useNameOf();
   const t = useT();
-  const { state, cursor } = useSearch();
+  const { state } = useSearch();
   const navigate = useNavigate();
-  const filter = { ...(state ? { state } : {}), ...(cursor ? { cursor } : {}) };
-  const query = useQuery(upgradesQuery(filter));
+  const query = useUpgrades(state ? { state } : {});
   return (
     <Stack>
       <Group>
@@ -72,11 +70,6 @@ export const UpgradeList = () => {
           [t('common.updated'), ({ updatedAt }) => <Instant at={updatedAt} />],
         ]}
       />
-      {query.data?.nextCursor ? (
-        <TextLink to="/upgrades" search={{ ...filter, cursor: query.data.nextCursor }} size="sm">
-          {t('common.nextPage')}
-        </TextLink>
-      ) : null}
     </Stack>
   );
 };

@@ -6,15 +6,16 @@ import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { api, background, postForm } from '../../api/client.ts';
 import { useFollowed } from '../../api/follow.ts';
 import { readAgain } from '../../api/refetch.ts';
+import { usePagedList, firstPage } from '../../api/paging.ts';
 
 export type { SiteUpgrade, UpgradeDetail };
 
 const keyOf = (no: string) => ['upgrade', no] as const;
 
-export const upgradesQuery = (query: Query<'get', '/v1/upgrades'>) =>
-  queryOptions({
+export const useUpgrades = (query: Query<'get', '/v1/upgrades'>) =>
+  usePagedList({
     queryKey: ['upgrades', query],
-    queryFn: ({ signal }) => api.get('/v1/upgrades', { query, signal }),
+    fetchPage: (position, signal) => api.get('/v1/upgrades', { query: { ...query, ...position }, signal }),
     refetchInterval: 10_000,
   });
 
@@ -35,7 +36,7 @@ export const waveQuery = (no: string, wave: number) =>
   queryOptions({
     queryKey: [...keyOf(no), 'wave', wave],
     queryFn: ({ signal }) =>
-      api.get('/v1/upgrades/{no}/sites', { params: { no }, query: { wave, limit: 50 }, signal }),
+      api.get('/v1/upgrades/{no}/sites', { params: { no }, query: { wave, limit: 50, ...firstPage }, signal }),
   });
 
 export const siteQuery = (no: string, site: string) =>

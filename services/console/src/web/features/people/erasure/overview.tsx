@@ -2,7 +2,7 @@
 import { Button, Text } from '@mantine/core';
 import { erasureMessages } from '@perennial/messages/erasure';
 import { useQuery } from '@tanstack/react-query';
-import { api, fetchAllPages } from '../../../api/client.ts';
+import { api } from '../../../api/client.ts';
 import { useNameOf } from '../../../api/directory.ts';
 import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { DataTable } from '../../../parts/data-table.tsx';
@@ -11,6 +11,7 @@ import { Section } from '../../../parts/section.tsx';
 import { Failed } from '../../../parts/state.tsx';
 import { RecordLink } from './record-link.tsx';
 import { ErasureState } from './section.tsx';
+import { fetchAllPages } from '../../../api/paging.ts';
 
 const EarlierChanges = () => {
   const [e, nameOf] = [useMessages(erasureMessages), useNameOf()];

@@ -7,12 +7,11 @@ import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useMe } from '../../../api/me.ts';
-import { queries } from '../../../api/reporting.ts';
+import { queries, reporting } from '../../../api/reporting.ts';
 import { useT } from '../../../i18n/hooks.ts';
-import { TextLink } from '../../../parts/links.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { SavedViews } from '../../../parts/saved-views.tsx';
-import { Empty, Failed, Loading } from '../../../parts/state.tsx';
+import { Empty } from '../../../parts/state.tsx';
 import { BulkBar } from '../bulk/bar.tsx';
 import { TicketFilters } from '../filters.tsx';
 import { clockMs, useLiveTickets } from '../live.ts';
@@ -21,27 +20,25 @@ import { TicketTable } from '../table.tsx';
 import { CustomFilters } from './custom-filters.tsx';
 import { ExportButton } from './export-button.tsx';
 import type { TicketsSearch } from './search.ts';
+import { PagedList } from '../../../parts/paged-list.tsx';
+import { usePagedList } from '../../../api/paging.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/tickets');
 
 /** Only one of the two queries is enabled. */
-const useTickets = ({ closed, cursor, ...filter }: TicketsSearch) => {
+const useTickets = ({ closed, ...filter }: TicketsSearch) => {
   const open = useQuery({
     ...queries.tickets.due.queryOptions({ ...filter, limit: 500 }),
     enabled: !closed,
     refetchInterval: clockMs,
   });
-  const past = useQuery({
-    ...queries.tickets.list.queryOptions({
-      ...filter,
-      state: [...endedStates],
-      ...(cursor === undefined ? {} : { cursor }),
-    }),
+  const input = { ...filter, state: [...endedStates] };
+  const past = usePagedList({
+    queryKey: [...queries.tickets.list.pathKey(), 'closed', input],
+    fetchPage: (position, signal) => reporting.tickets.list.query({ ...input, ...position }, { signal }),
     enabled: closed === true,
   });
-  return closed
-    ? { ...past, items: past.data?.items, nextCursor: past.data?.nextCursor, total: undefined }
-    : { ...open, items: open.data?.items, nextCursor: undefined, total: open.data?.total };
+  return closed ? { query: past, total: undefined } : { query: open, total: open.data?.total };
 };
 
 export const TicketsPage = () => {
@@ -49,13 +46,13 @@ export const TicketsPage = () => {
   const search = useSearch();
   const navigate = useNavigate();
   useLiveTickets();
-  const { items, error, refetch, nextCursor, total } = useTickets(search);
+  const { query, total } = useTickets(search);
   const [picked, onChange] = useState<string[]>([]);
   // Only what is on the page counts, so a filter never hides a ticket that a command would change.
-  const selected = picked.filter((no) => items?.some((ticket) => ticket.no === no));
+  const selected = picked.filter((no) => query.data?.items.some((ticket) => ticket.no === no));
   const selection = useMe().can('ticket.bulk') ? { selected, onChange } : undefined;
   const isCustomer = useMe().customer !== undefined;
-  const { cursor: _, closed, sla, ...filter } = search;
+  const { closed, sla, ...filter } = search;
   const kept = { ...(closed ? { closed } : {}), ...(sla ? { sla } : {}) };
   return (
     <Stack>
@@ -114,25 +111,15 @@ export const TicketsPage = () => {
           onChange={(change) => void navigate({ search: { ...filter, ...kept, ...change }, replace: true })}
         />
       </Group>
-      {error ? <Failed error={error} retry={() => void refetch()} /> : null}
-      {!items && !error ? <Loading /> : null}
-      {items?.length === 0 ? <Empty title={t('ticketList.empty')}>{t('ticketList.emptyHint')}</Empty> : null}
-      {items && items.length > 0 ? (
-        <TicketTable
+      <PagedList query={query} empty={<Empty title={t('ticketList.empty')}>{t('ticketList.emptyHint')}</Empty>}>{(items) => (<TicketTable
           tickets={items}
           selection={selection}
           without={[
             ...(isCustomer ? (['customer', 'assignee'] as const) : []),
             ...(closed ? (['timeLeft'] as const) : []),
           ]}
-        />
-      ) : null}
+        />)}</PagedList>
       {selection ? <BulkBar {...selection} /> : null}
-      {nextCursor === undefined ? null : (
-        <TextLink to="/tickets" search={{ ...search, cursor: nextCursor }} size="sm">
-          {t('common.nextPage')}
-        </TextLink>
-      )}
     </Stack>
   );
 };

@@ -9,12 +9,11 @@ export type TicketsSearch = TicketFilter & {
   field?: string;
   sla?: ClockState;
   closed?: true;
-  cursor?: string;
 };
 
 export const ticketsSearch = (given: Record<string, unknown>): TicketsSearch => ({
   ...ticketFilter(given),
   ...slaIn(given),
   ...textIn({ requestType: given.requestType, field: given.field }),
-  ...(given.closed === true ? { closed: true, ...textIn({ cursor: given.cursor }) } : {}),
+  ...(given.closed === true ? { closed: true } : {}),
 });

@@ -3,7 +3,7 @@ import { majorIncident } from '@perennial/domain/major-incident/record';
 import { problem } from '@perennial/features/problem/records';
 import { IconFlame } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { api, fetchAllPages } from '../../../api/client.ts';
+import { api } from '../../../api/client.ts';
 import { useMe } from '../../../api/me.ts';
 import { useLocale, useT } from '../../../i18n/hooks.ts';
 import { DataTable } from '../../../parts/data-table.tsx';
@@ -12,6 +12,7 @@ import { ButtonLink, TextLink } from '../../../parts/links.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { Empty } from '../../../parts/state.tsx';
 import { AddRecord, StateBadge } from '../../record/index.ts';
+import { fetchAllPages } from '../../../api/paging.ts';
 
 export const MajorIncidentsPage = () => {
   const [t, locale] = [useT(), useLocale()];

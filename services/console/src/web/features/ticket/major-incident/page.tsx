@@ -5,7 +5,7 @@ import { IconFlame } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
-import { api, fetchAllPages, postForm } from '../../../api/client.ts';
+import { api, postForm } from '../../../api/client.ts';
 import { useMe } from '../../../api/me.ts';
 import { queries, reporting } from '../../../api/reporting.ts';
 import { useT } from '../../../i18n/hooks.ts';
@@ -19,6 +19,7 @@ import { Results } from '../bulk/result.tsx';
 import { updateForm } from '../bulk/update-form.ts';
 import { clockMs, useLiveTickets } from '../live.ts';
 import { TicketTable } from '../table.tsx';
+import { fetchAllPages } from '../../../api/paging.ts';
 
 const { useParams } = getRouteApi('/major-incidents/$no');
 

@@ -1,0 +1,51 @@
+/** A list's loading, error and empty states, and its button for the next page. */
+import { Button } from '@mantine/core';
+import type { ReactNode } from 'react';
+import { useT } from '../i18n/hooks.ts';
+import { Failed, Loading } from './state.tsx';
+
+/** The result of `usePagedList`, or of a query that has all rows. */
+export type ListQuery<Item> = {
+  data: { items: readonly Item[] } | undefined;
+  error?: unknown;
+  refetch?: () => unknown;
+  hasNextPage?: boolean;
+  isFetchingNextPage?: boolean;
+  fetchNextPage?: () => unknown;
+};
+
+export const ShowMore = ({ query }: { query: ListQuery<unknown> }) => {
+  const t = useT();
+  if (!query.hasNextPage) return null;
+  return (
+    <Button
+      variant="default"
+      size="xs"
+      w="fit-content"
+      loading={query.isFetchingNextPage}
+      onClick={() => void query.fetchNextPage?.()}
+    >
+      {t('list.more')}
+    </Button>
+  );
+};
+
+type Props<Item> = {
+  query: ListQuery<Item>;
+  empty: ReactNode;
+  children: (items: readonly Item[]) => ReactNode;
+};
+
+export const PagedList = <Item,>({ query, empty, children }: Props<Item>) => {
+  const { data, error, refetch, hasNextPage } = query;
+  if (error) return <Failed error={error} retry={() => void refetch?.()} />;
+  if (!data) return <Loading />;
+  // A page can be empty although others follow, because the API leaves out rows that the reader may not see.
+  if (data.items.length === 0 && !hasNextPage) return empty;
+  return (
+    <>
+      {children(data.items)}
+      <ShowMore query={query} />
+    </>
+  );
+};
