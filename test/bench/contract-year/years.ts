@@ -16,7 +16,7 @@ import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { percentileOf, resultOf } from '@perennial/testkit/bench/statistics';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
-import { playYears } from '@perennial/worker/play-year';
+import { playYears } from '@perennial/worker/testing/play-year';
 import type { Part } from '../part.ts';
 
 const scope = { tenant: demoTenant, actor: systemActor, requestId: 'bench' };

@@ -12,7 +12,7 @@ import { say } from '@perennial/legacy-erp/demo/program';
 import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
 import { label } from '@perennial/messages/labels';
 import { startOf } from '@perennial/store/contract/effective';
-import { playYears } from '@perennial/worker/play-year';
+import { playYears } from '@perennial/worker/testing/play-year';
 
 const t = yearMessages('en');
 

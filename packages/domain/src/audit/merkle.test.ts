@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { emptyFrontier, frontierOf, frontierRoot, grow } from './frontier.ts';
 import { emptyRoot, leafHash, nodeHash, rootOf } from './merkle.ts';
-import { consistencyProof, inclusionProof, isConsistent, isIncluded } from './proofs.ts';
+import { consistencyProof, inclusionProof, isConsistent, isIncluded } from './testing/proofs.ts';
 
 const hex = (hash: Uint8Array) => Buffer.from(hash).toString('hex');
 const bytes = (text: string) => Buffer.from(text, 'hex');

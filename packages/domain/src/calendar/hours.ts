@@ -4,8 +4,8 @@ import { msg } from '@perennial/messages/message';
 import { DomainError } from '../errors.ts';
 import type { Hours } from '../sla/policy/rules.ts';
 import { compileCalendar } from './compile.ts';
+import { dateOf, dayMs } from './dates.ts';
 import { memo } from './memo.ts';
-import { roundTheClock } from './round-the-clock.ts';
 import type { BusinessHours, CalendarSpec, Window } from './rules.ts';
 
 export type { BusinessHours } from './rules.ts';
@@ -32,6 +32,19 @@ const ofWeekdays = memo(500, (key) => {
   const week = { mon: day, tue: day, wed: day, thu: day, fri: day };
   return compileCalendar({ tz, week, holidays: [], annualHolidays: [], specialDays: [], breaks: [] });
 });
+
+/** Every second counts; dates are those of UTC. */
+const roundTheClock: BusinessHours = {
+  between: (from, to) => Math.max(0, to - from),
+  add: (from, amount) => from + amount,
+  isOpen: () => true,
+  nextOpen: (at) => at,
+  addDays: (from, days, opts) =>
+    opts?.endOfDay ? (Math.floor(from / dayMs) + days + 1) * dayMs : from + days * dayMs,
+  spans: (from, to) =>
+    from < to ? [{ from, to, date: dateOf(Math.floor(from / dayMs)), kind: '24x7' }] : [],
+  closed: () => [],
+};
 
 /**
  * @throws DomainError `request.invalid` naming a time zone that is not an IANA name, or a calendar the lookup does not

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { periodAt } from '../contract/periods.ts';
-import { draw } from './draw.ts';
 import { grant, grantedOf } from './grants.ts';
 import { freeOf, limitOf, openCounter, openHolding } from './open-counter.ts';
 import { release } from './release.ts';
 import { reserve } from './reserve.ts';
 import type { Counter, Holding, Outcome, ServiceClause } from './rules.ts';
 import { settle } from './settle.ts';
+import { draw } from './testing/draw.ts';
 
 const counter = (limit: number | null, over: Partial<Counter> = {}): Counter => ({
   key: 'acme-2026/training/2026',

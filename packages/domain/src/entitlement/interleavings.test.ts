@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { draw } from './draw.ts';
 import { freeOf, openHolding } from './open-counter.ts';
 import { release } from './release.ts';
 import { reserve } from './reserve.ts';
 import { type Counter, type Holding, type Outcome, type ZeroRule, zeroRules } from './rules.ts';
 import { settle } from './settle.ts';
+import { draw } from './testing/draw.ts';
 
 const empty = (limit: number | null): Counter => ({
   key: 'acme-2026/customization/2026-Q1',

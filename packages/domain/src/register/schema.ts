@@ -3,6 +3,7 @@
  * vendor's own short keys ("acme-shanghai"), unique per tenant and register.
  */
 
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { z } from 'zod';
 import { freezeRow } from '../freeze/schema.ts';
 import { closed } from '../input/closed.ts';
@@ -12,12 +13,10 @@ import { stepUrl, webUrl } from '../input/web-url.ts';
 import { preferredChannels } from '../notice/rules.ts';
 import { expectedStatus, httpRequestFields } from '../probe/http-schema.ts';
 import { checkKinds, faultClasses, impacts, levels, urgencies } from '../ticket/rules.ts';
-import { alertSeverityRow } from './alert-severity.ts';
 import { contactList, subscribed } from './contact.ts';
 import { registerId } from './id.ts';
 import { shortNames, siteRow } from './site.ts';
 import { versionPlanRow } from './version-plan.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export { registerId } from './id.ts';
 export { siteRow } from './site.ts';
@@ -224,6 +223,13 @@ export const synonymRow = closed({
   id: registerId,
   terms: z.array(z.string().trim().min(2).max(40)).min(2).max(12),
   active: z.boolean().default(true),
+});
+
+/** Alerts whose `severity` label is one of `values`, in any letter case, open tickets of this level. */
+const alertSeverityRow = closed({
+  id: registerId,
+  values: z.array(z.string().trim().min(1).max(50)).min(1).max(50),
+  level: z.enum(levels),
 });
 
 export const registers = {

@@ -1,6 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { DomainError } from '@perennial/domain/errors';
-import { unless } from './unless.ts';
 
 /** Has ended once it has an outcome. */
 export type Watchable = { outcome?: string };
@@ -11,6 +10,15 @@ export type Watched<R> = {
   /** Ends the sequence, without an error. */
   signal: AbortSignal;
   pollMs?: number;
+};
+
+/** Waits for something that the signal may end; being ended is no error. */
+const unless = async (signal: AbortSignal, work: Promise<unknown>): Promise<void> => {
+  try {
+    await work;
+  } catch (e) {
+    if (!signal.aborted) throw e;
+  }
 };
 
 /** The run as it is, and again whenever it is another; ends with the run. A store that is away is waited for. */

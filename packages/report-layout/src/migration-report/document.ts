@@ -1,8 +1,10 @@
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import { cleanUpText } from '@perennial/messages/abort';
+import { defaultTimeZone, zoneName } from '@perennial/messages/format/zone';
 import type { Locale } from '@perennial/messages/translate';
 import type { Cell, Letterhead, PrintedDocument, Section } from '../page/model.ts';
 import { inAppendix } from '../page/sections.ts';
+import { signaturesSection } from '../page/signatures.ts';
 import { cutoverSection, issuesSection, laterWritesSection, timelineSection } from './course-sections.ts';
 import { coverageFacts, coverageSections } from './coverage-section.ts';
 import { type Formatter, formatter } from './format.ts';
@@ -19,12 +21,21 @@ import { accountingSections } from './reconciliation.ts';
 import { replacedSections, sourceFileSections } from './reload-sections.ts';
 import { ruleSections } from './rules-section.ts';
 import { scopeSections } from './scope-section.ts';
-import { approvalsSection } from './signed-sections.ts';
 import { migrationSummary } from './summary.ts';
 import { totalsSections } from './totals-section.ts';
-import { zoneName, defaultTimeZone } from '@perennial/messages/format/zone';
 
 type SectionOf = (report: MigrationReport, fmt: Formatter) => Section | Section[];
+
+/** What a gate asks for may be part of its name: `rows-3898ecd49131`. */
+const gateOf = (gate: string): string => gate.replace(/^(rows|risk)-.*$/, '$1');
+
+const approvalsSection = ({ approvals }: MigrationReport, fmt: Formatter): Section => ({
+  ...signaturesSection(
+    approvals.map((one) => ({ ...one, title: fmt.name('gate', gateOf(one.gate)) })),
+    fmt,
+  ),
+  lead: fmt.t('approvalsLead'),
+});
 
 const sections: readonly SectionOf[] = [
   requirementsSection,
@@ -98,7 +109,10 @@ export const migrationDocument = (
       [fmt.t('author'), report.author.name],
       [
         fmt.t('period'),
-        { text: `${fmt.at(report.plans[0]?.at)} – ${fmt.at(report.asOf)}`, note: zoneName(defaultTimeZone, lang) },
+        {
+          text: `${fmt.at(report.plans[0]?.at)} – ${fmt.at(report.asOf)}`,
+          note: zoneName(defaultTimeZone, lang),
+        },
       ],
       ...coverageFacts(report, fmt),
     ],

@@ -3,11 +3,12 @@
  * a few rows and filtered in the process. None of them changes once a ticket is archived.
  */
 
+import { countsAt } from '@perennial/domain/attainment/in-period';
 import { reportedPlace } from '@perennial/domain/ticket/context/rules';
+import { type TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { mongo } from 'mongoose';
 import type { TicketRow } from '../ticket/row.ts';
 import { duesOf, promisesOf } from './promises.ts';
-import { storyEnd } from './story-end.ts';
 
 export const pageSize = 500;
 export const pageOf = (number: number): number => Math.floor(number / pageSize);
@@ -89,6 +90,18 @@ const wordsOf = ({ customer, record, assignee, state, level, sla, tags, majorInc
   ...(tags === undefined ? {} : { tags: tags.join(',') }),
   ...(majorIncident === undefined ? {} : { majorIncident }),
 });
+
+/**
+ * The last instant at which a ticket is of account to a report: its last change, or a promise that was due after it. One
+ * that was never given a due instant counts at any time.
+ */
+const storyEnd = ({ updatedAt, clocks }: Pick<TicketRecord, 'updatedAt' | 'clocks'>): number =>
+  Math.max(
+    updatedAt,
+    ...clocks
+      .filter(({ state }) => state !== 'cancelled')
+      .map((clock) => countsAt(clock) ?? Number.POSITIVE_INFINITY),
+  );
 
 /** The page with these tickets in it, too; adding one again changes nothing. */
 export const pageWith = (

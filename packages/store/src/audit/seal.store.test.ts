@@ -3,7 +3,7 @@ import { parseCheckpoint } from '@perennial/domain/audit/checkpoint';
 import { leafText } from '@perennial/domain/audit/leaf';
 import { leafHash, rootOf } from '@perennial/domain/audit/merkle';
 import { openNote } from '@perennial/domain/audit/note';
-import { consistencyProof, isConsistent } from '@perennial/domain/audit/proofs';
+import { consistencyProof, isConsistent } from '@perennial/domain/audit/testing/proofs';
 import { sized } from '@perennial/testkit/env';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import fc from 'fast-check';

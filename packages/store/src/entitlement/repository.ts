@@ -1,17 +1,20 @@
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { eachService } from '@perennial/domain/entitlement/each-service';
 import { grantedOf } from '@perennial/domain/entitlement/grants';
 import { freeOf } from '@perennial/domain/entitlement/open-counter';
 import { type Counter, serviceKeys } from '@perennial/domain/entitlement/rules';
+import { settle } from '@perennial/domain/entitlement/settle';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { type Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { EntitlementRepository, EntitlementUse } from '../ports.ts';
 import { counterId, isCounted } from './book.ts';
+import { type HoldingRow } from './holding-row.ts';
 import { chargesOf, everHeldUnder, subjectOf, totalsBefore } from './ledger.ts';
 import { holdingsOfRun } from './meter.ts';
 import type { Delivered, UseTotal } from './port.ts';
-import { type Use, useAt } from './use-of.ts';
+import { type Use, useAt, useKey } from './use-of.ts';
 import { entitlementOf } from './view.ts';
-import { withHours } from './with-hours.ts';
 
 const shown = ({ service, unit, period, clause }: Use, counter: Counter): EntitlementUse => {
   const { limit, reserved, drawn, billed } = counter;
@@ -52,6 +55,17 @@ const difference = (before: UseTotal[], after: UseTotal[]): Delivered[] => {
   for (const total of after) add(total, 1);
   for (const total of before) add(total, -1);
   return [...lines.values()].filter(({ used, charged }) => used !== 0 || charged !== 0);
+};
+
+/** The holding as it would be if its work ended now, after at most the hours that it holds. Writes nothing. */
+const withHours = async (rows: Collections, row: HoldingRow, hours: number): Promise<HoldingRow> => {
+  const { unit, holding } = row;
+  if (unit !== 'hours') return row;
+  const found = await rows.entitlements.findOne({
+    _id: counterId(row, { key: useKey(holding.counter, unit) }),
+  });
+  const outcome = found && settle(found.counter, holding, Math.round(hours * hourMs), 'bill');
+  return outcome?.ok ? { ...row, holding: outcome.holding } : row;
 };
 
 export const entitlementRepository = ({ rows }: StoreContext): EntitlementRepository => {

@@ -1,7 +1,14 @@
 import { DomainError } from '@perennial/domain/errors';
+import { memberOf } from '@perennial/domain/input/salvage';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import { builtInRow } from '@perennial/domain/register/built-in';
-import { type RegisterName, type RegisterRow, registers, rotaRow } from '@perennial/domain/register/schema';
+import {
+  personRow,
+  type RegisterName,
+  type RegisterRow,
+  registers,
+  rotaRow,
+} from '@perennial/domain/register/schema';
 import { editedRota, type ShiftChange, shiftChanges } from '@perennial/domain/rota/edit';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
@@ -18,7 +25,6 @@ import type { Wrapper } from '../secret/wrap.ts';
 import { placeSecret } from '../webhook/place.ts';
 import { secretSealer, withoutSecret } from '../webhook/sealed.ts';
 import { fieldChanges } from './changes-of.ts';
-import { keepDeactivated } from './deactivated.ts';
 import { keepHeld } from './held.ts';
 import { keepInstalled, olderThan } from './installed.ts';
 import type { FieldChange, ImportOptions, PutResult } from './port.ts';
@@ -72,6 +78,14 @@ const interrupted = (cause: unknown, stored: number): DomainError =>
 const derivedFields = ['keptShifts', 'offset'];
 
 const hiddenSecret = '(hidden)';
+
+/** Only an administrator deactivates or reactivates a person, so a row that is put keeps the stored state. */
+const keepDeactivated = (register: RegisterName, row: unknown, old: unknown): unknown => {
+  const deactivatedAt = memberOf(old, 'deactivatedAt');
+  if (register !== 'people' || deactivatedAt === memberOf(row, 'deactivatedAt')) return row;
+  const { deactivatedAt: _, ...person } = personRow.parse(row);
+  return deactivatedAt === undefined ? person : { ...person, deactivatedAt };
+};
 
 export const importRows =
   ({ rows, transact, now }: StoreContext, wrapper: Wrapper | undefined) =>

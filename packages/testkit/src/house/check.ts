@@ -3,6 +3,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { modulesOf } from './features.ts';
 import { checkFile, checkManifest, type Violation, type Workspace } from './imports.ts';
+import { labelFaults, labelsOf } from './labels.ts';
+import { testOnlyFiles } from './test-only.ts';
 
 type Manifest = {
   name: string;
@@ -36,18 +38,21 @@ const sourcesOf = (root: string, ws: Workspace): string[] =>
     exclude: (path) => /(^|\/)(node_modules|dist|coverage)$|\.d\.[mc]?ts$/.test(path),
   });
 
-export const checkHouse = (root: string): Violation[] => {
-  const modules = modulesOf(root);
-  return workspacesOf(root).flatMap((ws) => [
-    ...checkManifest(ws),
-    ...sourcesOf(root, ws).flatMap((path) =>
-      checkFile(ws, path, readFileSync(join(root, path), 'utf8'), modules),
-    ),
-  ]);
+export const checkHouse = async (root: string): Promise<Violation[]> => {
+  const [modules, workspaces] = [modulesOf(root), workspacesOf(root)];
+  const sources = new Map<string, string>();
+  const found = workspaces.flatMap(checkManifest);
+  for (const ws of workspaces)
+    for (const path of sourcesOf(root, ws)) {
+      const source = readFileSync(join(root, path), 'utf8');
+      sources.set(path, source);
+      found.push(...checkFile(ws, path, source, modules));
+    }
+  return [...found, ...testOnlyFiles(workspaces, sources), ...labelFaults(await labelsOf(root))];
 };
 
 if (process.argv[1] === import.meta.filename) {
-  const found = checkHouse(resolve(import.meta.dirname, '../../../..'));
+  const found = await checkHouse(resolve(import.meta.dirname, '../../../..'));
   for (const { where, what, rule } of found) process.stdout.write(`${where}: ${what}\n    ${rule}\n`);
   process.stdout.write(`import rules: ${found.length === 0 ? 'kept' : `${found.length} broken`}\n`);
   process.exitCode = found.length === 0 ? 0 : 1;

@@ -163,8 +163,8 @@ test('every workspace of this checkout has its layer, and every layer a workspac
 });
 
 // It parses every file, so its time grows with the repository.
-test('this checkout keeps the rules', { timeout: 300_000 }, () => {
-  expect(checkHouse(root)).toEqual([]);
+test('this checkout keeps the rules', { timeout: 300_000 }, async () => {
+  expect(await checkHouse(root)).toEqual([]);
 });
 
 test.each([

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkFile } from './imports.ts';
+import { labelFaults } from './labels.ts';
+import { testOnlyFiles } from './test-only.ts';
 
 const features = { name: 'features', dir: 'packages/features', dependencies: [], devDependencies: [] };
 const rulesBrokenBy = (file, source) =>
@@ -21,4 +23,27 @@ test.each([
   expect(rulesBrokenBy('api.ts', source)).toEqual([expect.stringMatching(rule)]);
   expect(rulesBrokenBy('api.test.ts', source)).toEqual([]);
   expect(rulesBrokenBy('api.ts', `// ${source}`)).toEqual([]);
+});
+
+test('rejects a file of the product that only a test imports', () => {
+  const sources = new Map([
+    ['packages/features/src/a.ts', ''],
+    ['packages/features/src/b.ts', ''],
+    ['packages/features/src/a.test.ts', "import './a.ts'; import './b.ts';"],
+    ['services/intake/src/app.ts', "import { b } from '@perennial/features/b';"],
+  ]);
+  expect(testOnlyFiles([features], sources).map(({ where }) => where)).toEqual([
+    'packages/features/src/a.ts',
+  ]);
+});
+
+test('rejects a second Chinese text for a phrase, but not for a word', () => {
+  const texts = [
+    ['No sites yet', '暂无站点'],
+    ['No sites yet', '还没有站点'],
+    ['Open', '打开'],
+    ['Open', '未关闭'],
+  ];
+  const labels = texts.map(([english, chinese]) => ({ where: 'zh-CN.ts', english, chinese }));
+  expect(labelFaults(labels).map(({ what }) => what)).toEqual(['translates "No sites yet" as 还没有站点']);
 });

@@ -56,18 +56,18 @@ const retiredWays: RetiredWay[] = [
   },
   {
     pattern: /=== '(en|zh-CN)' (\?|&&) [^,;{]*\b(name|title)Zh\b|\? ', ' : '、'/,
-    allowed: [formatter],
+    allowed: [formatter, /^packages\/messages\/src\/plain\.ts$/],
     rule: 'choose or list names with @perennial/messages/format/name',
   },
   {
-    pattern: /Math\.min\(.*(\b2 \*\* [a-zA-Z]|\bpause \* 2|2 \* pause)/,
+    pattern: /Math\.min\(.*(\b2 \*\* [a-z]|\bpause \* 2|2 \* pause)/,
     // Rules modules import nothing, and these are the rounds of a page, not retries.
     allowed: [/^packages\/domain\/src\/(time\/back-off|paging\/rules)\.ts$/],
     rule: 'pause before a retry with backOffMs of @perennial/domain/time/back-off',
   },
   {
     // The pattern of an SQL comment.
-    pattern: /--(\(\?=\\s|\[\^\\n|\.\*)/,
+    pattern: /(?<!<!)--(\(\?=\\s|\[\^\\n|\.\*)/,
     allowed: [
       /^packages\/domain\/src\/sql\/lexer\.ts$/,
       // Its result is part of a site's stored fingerprint.

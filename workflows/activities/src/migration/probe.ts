@@ -1,12 +1,15 @@
 import { isTunnelled } from '@perennial/connectors/database/link/dial';
+import { inspectCapture } from '@perennial/connectors/database/probe/inspect-capture';
 import { inspectTarget } from '@perennial/connectors/database/probe/inspect-target';
 import { refusedQuery } from '@perennial/connectors/database/probe/refused-query';
+import { type SourceFacts } from '@perennial/connectors/database/probe/source-facts';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { withRemedy } from '@perennial/domain/input/advice';
 import { checkPlan } from '@perennial/domain/migration/check/check';
 import { waves } from '@perennial/domain/migration/check/order';
 import { tablesRead } from '@perennial/domain/migration/check/reads';
 import type { PlanFacts } from '@perennial/domain/migration/check/rules';
+import { type CaptureFacts } from '@perennial/domain/migration/check/rules';
 import type { LoadFacts } from '@perennial/domain/migration/check/state';
 import { caveatsOf } from '@perennial/domain/migration/coverage/summary';
 import { targetLookupsOf } from '@perennial/domain/migration/expression/lookup';
@@ -16,7 +19,6 @@ import { fieldsOf } from '@perennial/domain/migration/report/fields';
 import type { Finding } from '@perennial/domain/migration/run/rules';
 import { msg } from '@perennial/messages/message';
 import { capped, clippedEvidence } from '../flow/capped.ts';
-import { captureFacts } from './capture-facts.ts';
 import { targetFacts } from './delivery/earlier.ts';
 import type { StepDeps } from './deps.ts';
 import { expressionFacts } from './expression-facts.ts';
@@ -28,6 +30,7 @@ import type { OpenRun } from './run-context.ts';
 import { recordScope } from './scope.ts';
 import { stagingFacts } from './staging-facts.ts';
 import { withTargetFacts } from './target-info.ts';
+import { alteringTargetTriggers } from './target-triggers.ts';
 import { textsOf } from './texts-of.ts';
 import { writtenTables } from './written-tables.ts';
 
@@ -64,6 +67,15 @@ const refusedQueries = async (
 const usesTunnel = async ({ plan: { source, target }, resolve }: OpenRun): Promise<boolean> =>
   isTunnelled(await resolve(target.connection)) ||
   (!isFileSource(source) && isTunnelled(await resolve(source.connection)));
+
+const captureFacts = async (run: OpenRun, source: SourceFacts | undefined): Promise<CaptureFacts> => ({
+  ...(source?.capture && { source: source.capture }),
+  target: await inspectCapture(run.target, run.schema, writtenTables(run.plan)),
+  targetTriggers: (await alteringTargetTriggers(run)).map(({ table, trigger, owned }) => ({
+    name: `${table}.${trigger}`,
+    owned,
+  })),
+});
 
 /** Collects the facts about both databases that plan validation needs. */
 export const factsOf = async (run: OpenRun, beats?: Heartbeat): Promise<PlanFacts & LoadFacts> => {

@@ -7,7 +7,7 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import type { KeyRing } from '@perennial/temporal/codec/keys';
 import { connectTemporal, type Temporal } from '@perennial/temporal/connect';
-import { skippingClient } from '@perennial/temporal/skipping-client';
+import { skippingClient } from '@perennial/temporal/testing/skipping-client';
 import { freshDatabase, freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
 import type { Client } from '@temporalio/client';
 import { NativeConnection } from '@temporalio/worker';

@@ -1,5 +1,5 @@
 /** Workers whose activities are a test's own, on queues of their own at the shared server. */
-import { skippingClient } from '@perennial/temporal/skipping-client';
+import { skippingClient } from '@perennial/temporal/testing/skipping-client';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { Client, Connection } from '@temporalio/client';
 import {

@@ -7,6 +7,7 @@ import { formatTime, labelled } from '@perennial/cli-kit/output/format';
 import { heading } from '@perennial/cli-kit/output/table';
 import type { Recalculation } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
+import { backOffMs } from '@perennial/domain/time/back-off';
 import { progressText } from './render.ts';
 
 /** Polls until the run stops running or `waitSeconds` have passed, and shows its progress on stderr. */
@@ -14,7 +15,8 @@ const poll = async (cli: Cli, id: string, waitSeconds: number): Promise<Recalcul
   const until = cli.now() + waitSeconds * 1000;
   let last = '';
   try {
-    for (let pauseMs = 100; ; pauseMs = Math.min(2 * pauseMs, 1000)) {
+    for (let polls = 0; ; polls += 1) {
+      const pauseMs = backOffMs(polls, { firstMs: 100, maxMs: 1_000 });
       const { body: run } = await cli.intake.get('/v1/runs/{id}', { id, query: { limit: 1 } });
       const line = oneLine(
         labelled(

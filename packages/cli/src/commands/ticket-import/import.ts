@@ -4,11 +4,15 @@ import { dirname, extname, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import type { Cli } from '@perennial/cli-kit/cli';
 import { CliFailure, causeOf, failure, usage } from '@perennial/cli-kit/failure';
-import { invalidFile } from '@perennial/cli-kit/files/read';
+import { decode, invalidFile, localFaults, readDocument } from '@perennial/cli-kit/files/read';
 import { t } from '@perennial/cli-kit/language';
 import { isTimeZone } from '@perennial/domain/calendar/zone';
 import type { FieldFault } from '@perennial/domain/errors';
+import { faultsOf } from '@perennial/domain/input/faults';
+import { parseFile } from '@perennial/domain/input/yaml/parse';
+import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
+import { columnMapSchema } from '@perennial/domain/ticket-import/column-map';
 import { maxTicketBytes, newImportId } from '@perennial/domain/ticket-import/schema';
 import type { Entry, Warn } from '@perennial/features/ticket-import/read/entry';
 import { readTableTickets } from '@perennial/features/ticket-import/read/read-table';
@@ -16,7 +20,6 @@ import { msg } from '@perennial/messages/message';
 import type { DateOrder } from '@perennial/tabular/dates';
 import { TableError } from '@perennial/tabular/error';
 import { hashAttachments } from './attachments.ts';
-import { readColumnMap } from './map-file.ts';
 import { readNdjsonTickets } from './read-ndjson.ts';
 import { importReport } from './report.ts';
 import { batchSender, type Sendable } from './send-batch.ts';
@@ -87,6 +90,16 @@ const entriesOf = async (
 };
 
 type Queued = Pick<Entry, 'line' | 'progress' | 'errors' | 'locate'> & Sendable;
+
+const readColumnMap = async (cli: Cli, name: string | undefined): Promise<ColumnMap> => {
+  if (name === undefined) return columnMapSchema.parse({});
+  const file = await readDocument(cli, name);
+  const document = parseFile(decode(file.bytes), file.type === 'application/json');
+  if ('errors' in document) throw invalidFile(cli, name, await localFaults(cli, document.errors));
+  const parsed = columnMapSchema.safeParse(document.value ?? {});
+  if (parsed.success) return parsed.data;
+  throw invalidFile(cli, name, await localFaults(cli, withLines(faultsOf(parsed.error), document.lineOf)));
+};
 
 export const importTickets = async (cli: Cli, file: string, options: Options): Promise<void> => {
   // On a machine with much memory, V8 would let the garbage of past batches grow to several times the live data.

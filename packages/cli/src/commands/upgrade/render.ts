@@ -23,8 +23,10 @@ import type {
   UpgradeReport,
   UpgradeWarnings,
 } from '@perennial/client/client';
+import { type WriterHold } from '@perennial/client/client';
 import { oneLine, withoutControls } from '@perennial/domain/text/rules';
 import { isRollingBack, siteLabel } from '@perennial/domain/upgrade/site/rules';
+import { holdText } from '@perennial/domain/upgrade/writer-hold/text';
 import { manualStepMessages } from '@perennial/messages/manual-step';
 import { withEmergencyMark, withPresetName } from '@perennial/messages/signers';
 import { componentsText } from '../release/render.ts';
@@ -42,7 +44,6 @@ import {
 } from './blockers.ts';
 import { copyText, lossText } from './loss.ts';
 import { manualResultText } from './tasks.ts';
-import { writerHoldText } from './writer-hold.ts';
 
 const releaseText = ({ release }: Upgrade): string => `${release.product} ${release.version}`;
 
@@ -197,6 +198,11 @@ const manualText = ({ site, manual }: SiteOutcome): string => {
     labelled(site, manualStepMessages(locale())('counts', { measured, reported })),
     ...results.map(manualResultText),
   );
+};
+
+const writerHoldText = (site: string, hold: WriterHold): string => {
+  const { period, details } = holdText(hold, locale(), (at) => formatTime(at));
+  return lines(`${site}  ${period}`, ...details.map((line) => `  - ${oneLine(line)}`));
 };
 
 export const siteSheet = (site: SiteUpgrade | SiteUpgradeDetail): string =>

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { dayOf, weekdayOf } from '../dates.ts';
-import { checkHolidaySet } from '../holiday-set/check.ts';
+import { checkHolidaySet } from '../holiday-set/testing/check.ts';
 import { china2025 } from './2025.ts';
 import { china2026 } from './2026.ts';
 import { holiday } from './days.ts';

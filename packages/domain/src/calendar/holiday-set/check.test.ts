@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkHolidaySet } from './check.ts';
+import { checkHolidaySet } from './testing/check.ts';
 
 const notice = {
   set: 'cn',

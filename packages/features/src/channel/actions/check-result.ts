@@ -1,6 +1,7 @@
 /** What the tests of all kinds of channel share. */
 
 import { setTimeout as wait } from 'node:timers/promises';
+import { backOffMs } from '@perennial/domain/time/back-off';
 import { CodedError } from '@perennial/messages/coded-error';
 import type { IntakeDeps } from '../../api-deps.ts';
 
@@ -13,7 +14,8 @@ export const untilConclusive = async (
   check: () => Promise<void>,
 ): Promise<void> => {
   const deadline = performance.now() + channelTestMs;
-  for (let pauseMs = 100; ; pauseMs = Math.min(2 * pauseMs, 2_000)) {
+  for (let polls = 0; ; polls += 1) {
+    const pauseMs = backOffMs(polls, { firstMs: 100, maxMs: 2_000 });
     try {
       return await check();
     } catch (error) {

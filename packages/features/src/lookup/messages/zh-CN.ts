@@ -16,7 +16,7 @@ export const texts = {
   'migration': '迁移',
   'upgrade': '升级',
   'change': '变更',
-  'notice': '变更通知',
+  'notice': '变更预告',
   'release': '版本',
   'stall': '流程停滞',
   'undelivered': '通知未送达',

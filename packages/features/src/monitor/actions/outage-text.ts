@@ -1,9 +1,10 @@
 /** What an outage's ticket says. Evidence stays in English, as probes report it. */
 
 import type { Monitor, Outage } from '@perennial/domain/availability/rules';
-import { isoIn } from '@perennial/domain/calendar/iso';
 import type { Interface, Site } from '@perennial/domain/register/schema';
 import { oneLine, shorten } from '@perennial/domain/text/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { formatInstant } from '@perennial/messages/format/time';
 import type { Locale } from '@perennial/messages/translate';
 import { outageMessages } from '../messages.ts';
 import { ancestorsOf } from '../rules/dependencies.ts';
@@ -32,10 +33,7 @@ const symptomOf = (monitor: Monitor | undefined): string => {
 
 export const outageTexts = ({ outage, site, monitors, now }: Facts, locale: Locale) => {
   const t = outageMessages(locale);
-  const time = (at: number) =>
-    isoIn(site.timeZone)(at)
-      .replace('T', ' ')
-      .replace(/(?:\.\d+)?([+-]\d\d:\d\d|Z)$/, ' ($1)');
+  const time = (at: number): string => formatInstant(at, site.timeZone);
   const find = (id: string) => monitors.find((one) => one.id === id);
   const cause = find(outage.cause);
   const monitor = oneLine(cause?.settings.name ?? outage.cause, 90);
@@ -101,10 +99,9 @@ export const outageTexts = ({ outage, site, monitors, now }: Facts, locale: Loca
     raised: (): string => t('raised'),
     ended: (to: number): string => {
       if (!outage.monitors.some(find)) return t('withdrawn', { at: time(to) });
-      const s = Math.round((to - outage.from) / 1_000);
       return t('ended', {
         at: time(to),
-        duration: t('duration', { h: Math.floor(s / 3_600), m: Math.floor(s / 60) % 60, s: s % 60 }),
+        duration: formatDuration(to - outage.from, locale),
       });
     },
   };

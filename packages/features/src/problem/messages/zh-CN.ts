@@ -153,7 +153,7 @@ export const pages = {
   'submit': '提交审核',
   'visibility': '可见范围',
   'visibility.public': '客户与员工',
-  'visibility.internal': '仅员工',
+  'visibility.internal': '仅内部可见',
   'article.published': '已发布',
   'article.draft': '草稿',
   'article.in-review': '审核中',

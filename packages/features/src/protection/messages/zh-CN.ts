@@ -10,7 +10,7 @@ export const recovery = {
   'overdue': '已逾期',
   'backup': '备份',
   'backups': '已上报的备份',
-  'backups.noSites': '暂无站点',
+  'backups.noSites': '还没有站点',
   'backups.none': '尚未收到备份记录',
   'backups.record': '登记备份',
   'backups.byHand': '人工登记',

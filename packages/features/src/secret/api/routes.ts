@@ -5,12 +5,11 @@ import { rule } from '@perennial/domain/input/rule';
 import { reasonIfChanged } from '@perennial/domain/reason/schema';
 import { msg } from '@perennial/messages/message';
 import { needReason } from '@perennial/service-kit/reason';
-import { list } from '@perennial/service-kit/response';
+import { instant, list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { NamedSecret } from '@perennial/store/ports';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
-import { secretSchema } from './responses.ts';
 
 const tag = 'Secrets';
 
@@ -29,6 +28,8 @@ const view = ({ name, createdAt, by }: NamedSecret) => ({
   createdAt: new Date(createdAt).toISOString(),
   by,
 });
+
+const secretSchema = model('Secret', { name: z.string(), createdAt: instant, by: z.string() });
 
 export const secretRoutes: Routes = (app, { store }) => {
   route(app, {

@@ -62,7 +62,7 @@ export const common = {
   'plan.routineRemedy': '这是文件导入的常规提示，演练会列出不符合的行。',
   'plan.valid': '未发现问题。',
   'plan.linkNeedsFile': '--{option} 只能与方案文件一起使用，不能用于已创建的任务。',
-  'live.lost': '连接已断开，正在重连…',
+  'live.lost': '连接中断，正在重连…',
   'live.hidden': '… 另有 {count} 项未显示',
   'output.due': '截止 {time}',
   'live.ended': '{no} 已结束：{outcome}',

@@ -9,7 +9,7 @@ export const report = {
   'report.notMeasured': '尚未采集',
   'report.noData': '无',
   'report.noTargets': '该期间没有应达的 SLA 指标。',
-  'report.tickets': '{count} 张工单',
+  'report.tickets': '{count, number} 张工单',
   'report.noBreaches': '没有超时。',
   'report.noGroup': '未指派',
   'report.awaitingReview': '待复核',

@@ -40,7 +40,7 @@ export const migration = {
   'cutover.lag': '增量同步延迟',
   'cutover.planType': '方案类型',
   'cutover.loadOnly': '仅载入，不割接',
-  'cutover.slot': '复制槽积压 WAL / 上限',
+  'cutover.slot': '复制槽 WAL 积压 / 上限',
   'cutover.slotLost': '已达上限并删除，需全量比对',
   'cutover.author': '方案编制人',
   'cutover.planVersion': '方案版本',

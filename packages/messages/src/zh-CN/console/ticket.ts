@@ -31,7 +31,7 @@ export const ticket = {
 
   'board.more': '另有 {n} 张',
   'board.live': '实时',
-  'board.reconnecting': '连接中断，正在重连',
+  'board.reconnecting': '连接中断，正在重连…',
   'board.emptyHint': '如已设置筛选条件，清除后可查看其他工单。',
   'board.byCustomer': '按客户分组',
   'board.wallboard': '大屏模式',

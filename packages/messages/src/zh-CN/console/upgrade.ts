@@ -18,7 +18,7 @@ export const upgrade = {
 
   'planWarnings.title': '方案检查警告',
   'planWarnings.count': '方案检查警告（{count} 条）',
-  'planWarnings.more': '另有 {count} 条未列出',
+  'planWarnings.more': '另有 {count} 项未列出',
 
   'upgradeForm.when': '回退时间',
   'upgradeForm.inWindow': '下一个维护窗口',

@@ -4,7 +4,7 @@ import type { Translation } from '../../translate.ts';
 export const ticket = {
   'turn.reply': '待服务台回复',
   'turn.staff': '服务台跟进',
-  'turn.customer': '待客户反馈',
+  'turn.customer': '等待客户',
   'turn.external': '待第三方或维护窗口',
   'ticketState.new': '新建',
   'ticketState.triaged': '已分类',

@@ -44,8 +44,8 @@ export const chat = {
   'choice.unsure': '不确定',
   'impact.user': '只影响我或少数人',
   'impact.department': '影响一个部门，但还能继续工作',
-  'impact.blocked': '一个模块无法使用',
-  'impact.down': '整个系统不可用',
+  'impact.blocked': '一个模块完全无法使用',
+  'impact.down': '整个系统无法使用',
 
   'ticket.wantsPerson': '{name} 在在线客服中请求人工服务',
   'ticket.transcript': '对话记录',

@@ -10,7 +10,7 @@ export const report = {
   'digest.paused': '已挂起或无时限',
   'digest.left': '剩余 {time}，截止 {due}',
   'digest.overdue': '已超时 {time}，应于 {due} 完成',
-  'digest.more': '另有 {count} 项',
+  'digest.more': '另有 {count} 项未列出',
   'digest.awaiting': '待签署：{missing}',
   'digest.awaitingYou': '待签署：{missing}；需要您签署',
   'digest.checkpoint': '审计检查点',

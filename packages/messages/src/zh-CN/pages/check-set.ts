@@ -4,7 +4,7 @@ import type { Translation } from '../../translate.ts';
 export const checkSet = {
   'title': '检查清单 {no}（第 {version} 版）',
   'about': '客户签署后，站点的服务器上只能执行以下检查。',
-  'url': 'ERP 地址',
+  'url': 'ERP 访问地址',
   'prometheus': 'Prometheus 地址',
   'approval': '审批',
   'change.added': '新增',

@@ -85,7 +85,7 @@ export const delivery = {
   'freeze.holidays': '{days} 天及以上的假期，含节前 {before} 个、节后 {after} 个工作日',
   'freeze.scope': '适用范围',
   'freeze.scopeHint': '两项都留空表示适用于所有站点。',
-  'freeze.everywhere': '所有站点',
+  'freeze.everywhere': '全部站点',
   'freeze.emergency': '紧急升级经审批后可以执行',
   'freeze.emergencies': '紧急升级',
   'freeze.withApproval': '审批后可执行',

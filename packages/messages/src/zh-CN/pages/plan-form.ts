@@ -61,7 +61,7 @@ export const planForm = {
   'sample': '样例数据',
   'noRows': '该表没有数据。',
   'null': '（空）',
-  'sourceColumn': '源列',
+  'sourceColumn': '源字段',
   'how': '取值方式',
   'how.from': '直接取值',
   'how.constant': '固定值',

@@ -303,7 +303,7 @@ export const setup = {
   'modules.routingHint': '未指定的分类仍由该模块的维护组处理。',
   'modules.checks': '自动检查',
 
-  'interfaces.add': '新增接口',
+  'interfaces.add': '添加接口',
   'interfaces.none': '暂无接口',
   'interfaces.kind': '系统类型',
   'interfaces.ownerHint': '可填写个人或单位。',

@@ -6,9 +6,9 @@ import { textRows } from '../../postgres/session.ts';
 import { type Copy, CopyWorld, sameRow } from '../../testing/copy-world.ts';
 import { MysqlWorld } from '../../testing/mysql-world.ts';
 import { catchUp } from '../catch-up.ts';
-import { compareCounts } from '../compare-counts.ts';
 import { openDelta } from '../open-delta.ts';
 import { sameKey } from '../target-key.ts';
+import { compareCounts } from '../testing/compare-counts.ts';
 import { mysqlDialect } from './mysql-key.ts';
 import { mysqlTriggers } from './mysql-triggers.ts';
 

@@ -104,7 +104,7 @@ export const pages = {
   'uploadMapping': '上传文件',
   'form.product': '产品',
   'form.engine': '数据库类型',
-  'form.sitesHint': '留空表示安装了该产品的所有站点。',
+  'form.sitesHint': '留空表示安装了该产品的全部站点。',
   'form.versions': '适用版本',
   'form.nearExpiryDays': '近效期天数',
   'form.sqlHint':

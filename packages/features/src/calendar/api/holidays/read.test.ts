@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { china2027 } from '@perennial/domain/calendar/china/2027';
-import { checkHolidaySet } from '@perennial/domain/calendar/holiday-set/check';
+import { checkHolidaySet } from '@perennial/domain/calendar/holiday-set/testing/check';
 import type { DomainError } from '@perennial/domain/errors';
 import { describe, expect, test } from 'vitest';
 import { nextYears } from './next-years.ts';

@@ -1,8 +1,10 @@
 /** The list and the editor that request types and rules share. */
 
-import { Badge, Group, Stack, Text } from '@mantine/core';
+import { Alert, Badge, Group, Stack, Text } from '@mantine/core';
+import { staleRules } from '@perennial/domain/ticket-rule/match';
 import { automationPages } from '@perennial/features/automation/messages';
 import type { UseQueryResult } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
@@ -11,7 +13,7 @@ import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { bind, type Json } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
-import { StaleRules } from './stale-rules.tsx';
+import { requestTypesQuery, rulesQuery } from './queries.ts';
 
 export const TabHead = ({ intro, children }: { intro: string; children: ReactNode }) => (
   <Group justify="space-between" gap="xs">
@@ -61,6 +63,18 @@ type Props<D> = EditorProps & {
   intro: string;
   none: string;
   how: string;
+};
+
+const StaleRules = () => {
+  const s = useMessages(automationPages);
+  const { data: rules } = useQuery(rulesQuery);
+  const { data: types } = useQuery(requestTypesQuery);
+  if (!rules || !types) return null;
+  return staleRules(rules, types).map((stale) => (
+    <Alert key={stale.rule} color="orange">
+      {s('rule.stale', stale)}
+    </Alert>
+  ));
 };
 
 export const Definitions = <D extends Definition>({

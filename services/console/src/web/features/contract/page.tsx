@@ -2,13 +2,17 @@
 
 import { Grid, Stack, Text, Title } from '@mantine/core';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
+import { localTitle } from '@perennial/messages/format/name';
+import { todayIn } from '@perennial/messages/format/time';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
+import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
+import { Concessions } from '../../parts/concessions.tsx';
 import { ButtonLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
@@ -21,7 +25,6 @@ import { OutsideWork } from '../outside-work/index.ts';
 import { Renewal } from '../renewal/index.ts';
 import { Acknowledgements } from './acknowledgements.tsx';
 import { ObligationCalendar } from './calendar.tsx';
-import { ContractConcessions } from './concessions.tsx';
 import { Opening } from './opening.tsx';
 import { Papers } from './papers.tsx';
 import { EnterTerms } from './plans/enter-terms.tsx';
@@ -29,14 +32,21 @@ import { contractQuery } from './queries.ts';
 import { Stages } from './sla-targets.tsx';
 import { Terms } from './terms.tsx';
 import { Versions } from './versions.tsx';
-import { todayIn } from '@perennial/messages/format/time';
-import { localTitle } from '@perennial/messages/format/name';
 
 const SectionEditor = lazy(async () => ({
   default: (await import('./edit/section-editor.tsx')).SectionEditor,
 }));
 
 const { useParams } = getRouteApi('/contracts/$id');
+
+const ContractConcessions = ({ id }: { id: string }) => {
+  const { data, error } = useQuery({
+    // Under the credits' key, so that a command on a credit refetches it.
+    queryKey: ['credits', id, 'concessions'],
+    queryFn: ({ signal }) => api.get('/v1/contracts/{id}/concessions', { params: { id }, signal }),
+  });
+  return error ? <Failed error={error} /> : <Concessions items={data?.items.toReversed()} />;
+};
 
 export const ContractPage = () => {
   const { id } = useParams();
@@ -55,9 +65,7 @@ export const ContractPage = () => {
       <BackLink to="/contracts">{t('page.contracts')}</BackLink>
       <PageTitle
         own
-        title={
-          localTitle(contract, locale) ?? nameOf('contracts', id) ?? id
-        }
+        title={localTitle(contract, locale) ?? nameOf('contracts', id) ?? id}
         actions={
           <>
             {can('contract-year.read') ? (

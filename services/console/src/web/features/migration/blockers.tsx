@@ -8,7 +8,6 @@ import { ApprovalNeeded, approvalsNeeded } from '../../parts/approval-needed.tsx
 import { Failed } from '../../parts/state.tsx';
 import { useFindingTitle } from './finding-title.ts';
 import { type MigrationDetail, useMigrationCommand } from './queries.ts';
-import { useStepName } from './step-name.ts';
 
 type Blocker = MigrationDetail['blockers'][number];
 
@@ -29,6 +28,15 @@ const Accept = ({ run, blocker: { table, finding } }: { run: MigrationDetail; bl
       {needed.length > 0 ? <ApprovalNeeded numbers={needed} /> : error ? <Failed error={error} /> : null}
     </>
   );
+};
+
+/** A step without a label, such as one of a newer worker, has no name to show. */
+const useStepName = (): ((step: string) => string | undefined) => {
+  const t = useT();
+  return (step) => {
+    const code = `migrationStep.${step}` as 'migrationStep.smoke';
+    return t(code).includes('migrationStep.') ? undefined : t(code);
+  };
 };
 
 const One = ({ run, blocker }: { run: MigrationDetail; blocker: Blocker }) => {

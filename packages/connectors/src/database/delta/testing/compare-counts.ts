@@ -1,6 +1,6 @@
-import { totalsOf } from '../ledger/totals.ts';
-import type { SourcePort } from '../ports.ts';
-import type { OpenDelta } from './open-delta.ts';
+import { totalsOf } from '../../ledger/totals.ts';
+import type { SourcePort } from '../../ports.ts';
+import type { OpenDelta } from '../open-delta.ts';
 
 export type CountedTable = { name: string; source: bigint; read: bigint };
 

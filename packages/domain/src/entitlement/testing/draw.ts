@@ -1,5 +1,5 @@
-import { hold } from './hold.ts';
-import type { Counter, Holding, Outcome } from './rules.ts';
+import { hold } from '../hold.ts';
+import type { Counter, Holding, Outcome } from '../rules.ts';
 
 /** Draws exactly what was reserved and makes it final; never refused, since a reservation is within the limit. */
 export const draw = (counter: Counter, holding: Holding): Outcome =>

@@ -1,10 +1,10 @@
 import { msg } from '@perennial/messages/message';
-import type { FieldFault } from '../../errors.ts';
-import { faultsOf } from '../../input/faults.ts';
-import { itemsOf, memberOf } from '../../input/salvage.ts';
-import { dayOf } from '../dates.ts';
-import type { HolidaySetYear } from '../rules.ts';
-import { holidaySetYear } from './schema.ts';
+import type { FieldFault } from '../../../errors.ts';
+import { faultsOf } from '../../../input/faults.ts';
+import { itemsOf, memberOf } from '../../../input/salvage.ts';
+import { dayOf } from '../../dates.ts';
+import type { HolidaySetYear } from '../../rules.ts';
+import { holidaySetYear } from '../schema.ts';
 
 export type DatedRow = { path: string; date: string };
 

@@ -1,5 +1,5 @@
 /** Inclusion and consistency proofs of RFC 9162, sections 2.1.3 and 2.1.4. Indexes start at 0, ranges are half-open. */
-import { type Hash, nodeHash, rootOf, sameHash, splitOf } from './merkle.ts';
+import { type Hash, nodeHash, rootOf, sameHash, splitOf } from '../merkle.ts';
 
 const path = (leaves: readonly Hash[], index: number, from: number, to: number): Hash[] => {
   if (to - from <= 1) return [];

@@ -1,7 +1,7 @@
 /** Disposes of databases that tests have created. */
 import type { mongo } from 'mongoose';
-import { withClient } from '../core/bulk-client.ts';
-import { collectionsOf } from '../core/collections.ts';
+import { withClient } from '../../core/bulk-client.ts';
+import { collectionsOf } from '../../core/collections.ts';
 
 const withDb = <T>(uri: string, work: (db: mongo.Db) => Promise<T>): Promise<T> =>
   withClient(uri, (client) => work(client.db()));

@@ -12,10 +12,10 @@ import type { Store } from '@perennial/features/store';
 import { vendorDisplays } from '@perennial/store/vendor-display';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { jobWorkflowId } from '@perennial/temporal/ids';
-import { skippingClient } from '@perennial/temporal/skipping-client';
+import { skippingClient } from '@perennial/temporal/testing/skipping-client';
 import type { WorkflowHandle } from '@temporalio/client';
 import { DefaultLogger, NativeConnection, Runtime, Worker } from '@temporalio/worker';
-import { bundleWorkflows } from './bundle.ts';
+import { bundleWorkflows } from '../bundle.ts';
 
 type History = Awaited<ReturnType<WorkflowHandle['fetchHistory']>>;
 
