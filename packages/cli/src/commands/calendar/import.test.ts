@@ -80,9 +80,9 @@ test('a notice goes to the only calendar there is, and every due instant it move
     Affected contracts      acme-2026 v4, bohai v2
     Tickets to recalculate  2 (run r-1)
 
-    Ticket  Clock       Level  Old due              New due              Shift    State
-    T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1d 00h  planned
-    T-1002  workaround  P2     2026-02-24 11:30:00  -                             planned
+    Ticket  Clock       Level  Old due              New due              Shift  State
+    T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1 d   planned
+    T-1002  workaround  P2     2026-02-24 11:30:00  -                           planned
 
     tickets 2 · clocks 2 · later 1 · earlier 0
     "
@@ -150,7 +150,7 @@ test('a dry run prints what would move, and asks for nothing more', async () => 
   const { out } = await perennial('calendar', 'import', 'notice.csv', '--calendar', 'cn-office', '--dry-run');
   expect(asked()).toEqual(['POST /v1/calendars/cn-office/holidays?dryRun=true']);
   expect(out).toContain(
-    'T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1d 00h  planned',
+    'T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1 d   planned',
   );
   expect(out).toMatch(/later 1 · earlier 0\n\nDry run: nothing was saved.\n$/);
 });

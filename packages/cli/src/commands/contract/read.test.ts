@@ -75,7 +75,7 @@ test('show prints a stored contract, its calendars with their versions', async (
     From               2026-01-01
     To                 2026-12-31
     Time zone          Asia/Shanghai
-    Annual fee         CNY 1,200,000.00
+    Annual fee         ¥1,200,000.00
     Closes after       120h
     Can reopen within  336h
     Calendars          cn-office v2
@@ -108,9 +108,9 @@ test('list shows the latest terms of each with its fee', async () => {
   const { out } = await perennial('contract', 'list');
   expect(asked()).toEqual(['GET /v1/contracts?latest=true']);
   expect(out).toMatchInlineSnapshot(`
-    "Contract   Version  Customer  From        To          Annual fee        Title
-    acme-2026  3        acme      2026-01-01  2026-12-31  CNY 1,200,000.00  Service contract
-    bohai      3        acme      2026-01-01  2026-12-31                    服务合同
+    "Contract   Version  Customer  From        To          Annual fee     Title
+    acme-2026  3        acme      2026-01-01  2026-12-31  ¥1,200,000.00  Service contract
+    bohai      3        acme      2026-01-01  2026-12-31                 服务合同
     "
   `);
 });
@@ -227,9 +227,9 @@ test('impact shows the last run with every clock it moved', async () => {
     Started         2026-01-05 09:00:01
     Ended           2026-01-05 09:00:09
 
-    Ticket  Clock       Level  Old due              New due              Shift    State
-    T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1d 00h  planned
-    T-1002  workaround  P2     2026-02-24 11:30:00  -                             planned
+    Ticket  Clock       Level  Old due              New due              Shift  State
+    T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1 d   planned
+    T-1002  workaround  P2     2026-02-24 11:30:00  -                           planned
 
     tickets 2 · clocks 2 · later 1 · earlier 0
     "

@@ -44,10 +44,10 @@ test('a sound file says what it holds, in tables that fit the page', async () =>
   );
   expect(out).toMatch(/^core-modules +2026-01-01 +2026-06-30 +inventory, production +all$/m);
   expect(out).toMatch(
-    /^customization +Customization and interfaces +40 hours \/ quarter +bill +CNY 800\.00$/m,
+    /^customization +Customization and interfaces +40 hours \/ quarter +bill +¥800\.00$/m,
   );
-  expect(out).toMatch(/^Credit caps +CNY 10,000\.00 \/ month, CNY 60,000\.00 \/ year$/m);
-  expect(out).toMatch(/^p2-workaround +P2, workaround +CNY 2,000\.00/m);
+  expect(out).toMatch(/^Credit caps +¥10,000\.00 \/ month, ¥60,000\.00 \/ year$/m);
+  expect(out).toMatch(/^p2-workaround +P2, workaround +¥2,000\.00/m);
   expect(out).toMatch(/^inventory +li-wei +王芳/m);
   expect(out).toContain('annual.yaml: No problems found.');
 });

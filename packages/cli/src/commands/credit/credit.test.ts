@@ -51,13 +51,13 @@ test('list passes its filters on; ids stay whole and the table fits the page', a
   ]);
   for (const line of out.split('\n')) expect(widthOf(line)).toBeLessThanOrEqual(pageColumns);
   expect(out).toMatchInlineSnapshot(`
-    "Credit                                        State     Level  Clock     Due       Overrun  Amount
-    T-1001.12.p1-response                         proposed  P1     response  2026-03-  1h 30m   CNY
-                                                                             02                 2,000.00
-                                                                             10:00:00
-    T-100001.1234.core-resolution-of-the-quarter  reversal  P1     response  2026-03-  1h 30m   CNY
-                                                  -due                       02                 2,000.00
-                                                                             10:00:00
+    "Credit                                        State    Level  Clock    Due       Overrun  Amount
+    T-1001.12.p1-response                         propose  P1     respons  2026-03-  1 h 30   ¥2,000.00
+                                                  d               e        02        min
+                                                                           10:00:00
+    T-100001.1234.core-resolution-of-the-quarter  reversa  P1     respons  2026-03-  1 h 30   ¥2,000.00
+                                                  l-due           e        02        min
+                                                                           10:00:00
     "
   `);
   expect(err).toBe('For the next page, add --cursor c2\n');
@@ -82,20 +82,20 @@ test('show gives the breach, the clause, the fee and the cap a credit rests on, 
     Ticket       T-1001
     Clock        P1 response
     Due          2026-03-02 10:00:00
-    Overrun      1h 30m
+    Overrun      1 h 30 min
     Period       2026-03
-    Amount       CNY 2,000.00
-    Before caps  CNY 3,000.00
+    Amount       ¥2,000.00
+    Before caps  ¥3,000.00
     Capped per   month
     Alternative  P2 is answered as P1
     Next steps   agree dispute
 
     Kind    Evidence
-    breach  T-1001 P1 response inventory due 2026-03-02 10:00:00 Overrun 1h 30m
+    breach  T-1001 P1 response inventory due 2026-03-02 10:00:00 Overrun 1 h 30 min
             ticket/demo-vendor/T-1001/12
-    clause  acme-2026 v3 p1-response: 1 % of the monthly fee + CNY 500.00 / 1h
-    fee     Annual fee CNY 1,200,000.00
-    cap     2026-03: CNY 8,000.00 / CNY 10,000.00
+    clause  acme-2026 v3 p1-response: 1 % of the monthly fee + ¥500.00 / 1h
+    fee     Annual fee ¥1,200,000.00
+    cap     2026-03: ¥8,000.00 / ¥10,000.00
 
     Time                 Actor     Old state     New state  Reason
     2026-03-03 09:00:00  王芳      proposed      disputed   we had called before
@@ -124,13 +124,13 @@ test('in Chinese, without caps, history or alternative', async () => {
     工单        T-1001
     时钟        P1 首次响应
     截止时间    2026-03-02 10:00:00
-    超时时长    1小时30分
+    超时时长    1 小时 30 分钟
     期间        2026-03
-    金额        CNY 2,000.00
+    金额        ¥2,000.00
     可执行步骤  agree dispute
 
     类型  依据
-    超时  T-1001 P1 首次响应 inventory 截止 2026-03-02 10:00:00 超时时长 1小时30分
+    超时  T-1001 P1 首次响应 inventory 截止 2026-03-02 10:00:00 超时时长 1 小时 30 分钟
           ticket/demo-vendor/T-1001/12
     "
   `);

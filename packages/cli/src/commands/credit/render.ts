@@ -33,6 +33,7 @@ export const creditsTable = (credits: Credit[]): string =>
       overrun: formatDuration(overrunMs),
       amount: formatMoney(amount, currency),
     })),
+    ['credit', 'amount'],
   );
 
 const evidenceText = (one: CreditDetail['evidence'][number], currency: string): string => {

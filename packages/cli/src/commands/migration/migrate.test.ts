@@ -229,16 +229,16 @@ test('plan shows tables, waves, time and what is lost, and says that nothing was
     't_item',
     'item, lot',
     '2,000,000',
-    '1m 01s',
+    '1 min 1 s',
     'fix trim',
     'six decimals',
     '1: units → 2: items',
   ])
     expect(out.replaceAll(/\s+/g, ' ')).toContain(shown);
   expect(out).toContain('Preview only: nothing was written');
-  expect(out).toMatch(/Downtime +about 0m 25s \+ lots/);
+  expect(out).toMatch(/Downtime +about 25 s \+ lots/);
   api.reply({ body: { findings: [], summary } });
-  expect((await perennial('validate', planFile)).out).toContain('Downtime: about 0m 25s + lots');
+  expect((await perennial('validate', planFile)).out).toContain('Downtime: about 25 s + lots');
 });
 
 test('start opens a run by its plan and begins it, both under one key; warnings do not go into a pipe', async () => {

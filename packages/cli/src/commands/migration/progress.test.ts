@@ -50,9 +50,9 @@ test('what is nearly done is not shown as done', () => {
 
 test('a screen shows phase, total and tables with rows, rate and time left', () => {
   const [head, total, table] = sheet(run).split('\n');
-  expect(head).toBe('M-1001 · Move Acme · load 10m 00s / 8h 00m · running');
+  expect(head).toBe('M-1001 · Move Acme · load 10 min / 8 h · running');
   expect(total).toBe(
-    'Total  ██████████░░░░░░░░░░░░░░  45.3%  453,000 / 1,000,000 · 87,000 rows/s · 0m 06s left · 7 quarantined',
+    'Total  ██████████░░░░░░░░░░░░░░  45.3%  453,000 / 1,000,000 · 87,000 rows/s · 6 s left · 7 quarantined',
   );
   expect(table).toMatch(/^items {2}█{10}/);
 });
@@ -105,7 +105,7 @@ test('a small screen shows the tables that move and says how many it leaves out'
 test('a line for a log holds all of it', () => {
   const line = renderMigrationLine({ ...run, verdict: 'passed' });
   expect(line).toBe(
-    'M-1001  load  running  45.3%  453,000 / 1,000,000 · 87,000 rows/s · 0m 06s left · 7 quarantined · verification passed',
+    'M-1001  load  running  45.3%  453,000 / 1,000,000 · 87,000 rows/s · 6 s left · 7 quarantined · verification passed',
   );
   expect(line).not.toContain('\n');
 });

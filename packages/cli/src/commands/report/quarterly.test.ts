@@ -94,7 +94,7 @@ test('the terminal shows the figures, and the fee they lead to', async () => {
   expect(out).toMatch(/sla-attainment +SLA attainment +95\.0 % +97\.5 % +↓ +1/);
   expect(out).toContain('not measured');
   expect(out).toMatch(/kept +SLA attainment +95\.0 % +-1\.5 %/);
-  expect(out).toMatch(/CNY 9,850\.00 +-1\.5 %/);
+  expect(out).toMatch(/¥9,850\.00 +-1\.5 %/);
 });
 
 test('a figure opens its records, and one nobody knows is refused here', async () => {
@@ -102,7 +102,7 @@ test('a figure opens its records, and one nobody knows is refused here', async (
   api.reply({ body: { result: { data: { items, total: 7 } } } });
   const { out } = await report('evidence', 'first-response-time', ...asked);
   expect(out).toMatch(/Record +Time +Level +Value/);
-  expect(out).toMatch(/T-1001 +2026-01-05 .* +P1 +1h 00m/);
+  expect(out).toMatch(/T-1001 +2026-01-05 .* +P1 +1 h/);
   expect(out).toContain('1 / 7');
   expect((await report('evidence', 'mood', ...asked)).code).toBe(2);
 });

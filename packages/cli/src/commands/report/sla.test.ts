@@ -65,8 +65,8 @@ test('figures and breaches are shown in the wall time of the contract', async ()
       '',
       'Nothing was due at P2.',
       '',
-      'Ticket  Level  Kind  Clock     Due                  Completed            Overrun  Title',
-      'T-1002  P1     sla   response  2026-01-05 13:00:00  2026-01-05 14:05:00  1h 05m   出库单为空',
+      'Ticket  Level  Kind  Clock     Due                  Completed            Overrun    Title',
+      'T-1002  P1     sla   response  2026-01-05 13:00:00  2026-01-05 14:05:00  1 h 5 min  出库单为空',
       '',
     ].join('\n'),
   );
@@ -110,8 +110,8 @@ test('credits are shown in money and the use of services in hours or pieces, whe
   api.reply(answered({ ...report, credits: [credit], entitlements: services }));
   const { out } = await perennial(...argv);
   expect(out.split('\n').slice(-8)).toEqual([
-    'Credit       State   Amount      Before caps',
-    'T-1002.4.p1  agreed  CNY 100.00  CNY 200.50',
+    'Credit       State   Amount   Before caps',
+    'T-1002.4.p1  agreed  ¥100.00  ¥200.50',
     '',
     'Service                       Period  Unit       Limit      Reserved  Used   Remaining  Billed',
     'Customization and interfaces  2026    hours      40h        0         1h30m  38h30m     0',

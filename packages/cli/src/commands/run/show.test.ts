@@ -32,9 +32,9 @@ test('show prints a page of a run, how far it is and what to type for the rest',
     Effective from  2026-01-05 09:00:00
     Started         2026-01-05 09:00:01
 
-    Ticket  Clock       Level  Old due              New due              Shift    State
-    T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1d 00h  done: closed meanwhile
-    T-1002  resolution  P1     2026-02-24 11:30:00  2026-02-24 10:30:00  -1h 00m  failed: gone
+    Ticket  Clock       Level  Old due              New due              Shift  State
+    T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1 d   done: closed meanwhile
+    T-1002  resolution  P1     2026-02-24 11:30:00  2026-02-24 10:30:00  -1 h   failed: gone
     "
   `);
   expect(err).toBe('For the next page, add --cursor c2\n');

@@ -26,12 +26,12 @@ const board = (over: Partial<BoardView> = {}, locale?: 'zh-CN'): string =>
 test('the board stands by time to breach, breached first, waiting and unclocked last', () => {
   expect(board()).toMatchInlineSnapshot(`
     "2026-01-05 09:00:00 · 5 open tickets · 1 breached · live
-    Number  Level  State        Remaining  SLA                Site           Module     Assignee  Title
-    T-2     P1     in-progress  -1m 30s    response breached  acme-shanghai  inventory  li.wei    出库单为空
-    T-1     P2     in-progress  0m 59s     workaround         acme-shanghai  inventory  li.wei    出库单为空
-    T-3     P3     in-progress  2h 01m     resolution         acme-shanghai  inventory  li.wei    出库单为空
-    T-4     P2     waiting      paused     log wanted         acme-shanghai  inventory  li.wei    出库单为空
-    T-5     P2     in-progress                                acme-shanghai  inventory  li.wei    出库单为空"
+    Number  Level  State        Remaining    SLA                Site           Module     Assignee  Title
+    T-2     P1     in-progress  -1 min 30 s  response breached  acme-shanghai  inventory  li.wei    出库单为空
+    T-1     P2     in-progress  59 s         workaround         acme-shanghai  inventory  li.wei    出库单为空
+    T-3     P3     in-progress  2 h 1 min    resolution         acme-shanghai  inventory  li.wei    出库单为空
+    T-4     P2     waiting      paused       log wanted         acme-shanghai  inventory  li.wei    出库单为空
+    T-5     P2     in-progress                                  acme-shanghai  inventory  li.wei    出库单为空"
   `);
 });
 
@@ -39,7 +39,7 @@ test('headings and states follow the language', () => {
   const [title, headings, first] = board({ state: 'reconnecting' }, 'zh-CN').split('\n');
   expect(title).toBe('2026-01-05 09:00:00 · 未结工单 5 张 · 已超时 1 张 · 正在重连');
   expect(headings).toMatch(/^编号/);
-  expect(first).toMatch(/处理中 +-1分30秒 +首次响应 已超时/);
+  expect(first).toMatch(/处理中 +-1 分钟 30 秒 +首次响应 已超时/);
 });
 
 test('a window cuts rows and lines and says how many are missing', () => {

@@ -102,7 +102,7 @@ test('list passes its filters on and shows the most urgent clock of each ticket'
   );
   expect(out).toMatchInlineSnapshot(`
     "Number  Level  State    SLA              Remaining  Site           Module     Assignee  Title
-    T-1001  P1     triaged  triage breached  -5m 00s    acme-shanghai  inventory  li.wei    出库单为空
+    T-1001  P1     triaged  triage breached  -5 min     acme-shanghai  inventory  li.wei    出库单为空
     T-1002  P1     triaged                              acme-shanghai  inventory  li.wei    出库单为空
     "
   `);
@@ -131,9 +131,9 @@ test('show gives facts, clocks and next steps under Chinese headings when asked'
     可执行步骤  triage respond
     工作流      http://ui/t
 
-    时钟      类型  状态    开始时间             截止时间             目标       已用      剩余      修订
-    首次响应  SLA   计时中  2026-01-05 08:40:00  2026-01-05 09:40:00  1小时00分  20分00秒  40分00秒  1
-    分类定级  OLA   已超时  2026-01-05 08:40:00  2026-01-05 08:55:00  15分00秒   20分00秒  -5分00秒  1
+    时钟      类型  状态    开始时间             截止时间             目标     已用     剩余     修订
+    首次响应  SLA   计时中  2026-01-05 08:40:00  2026-01-05 09:40:00  1 小时   20 分钟  40 分钟  1
+    分类定级  OLA   已超时  2026-01-05 08:40:00  2026-01-05 08:55:00  15 分钟  20 分钟  -5 分钟  1
     "
   `);
 });
@@ -143,7 +143,7 @@ test('clocks lists each clock with its time left', async () => {
   const { out } = await perennial('ticket', 'clocks', 'T-1001');
   expect(api.seen[0]?.path).toBe('/v1/tickets/T-1001/clocks');
   expect(out.split('\n').filter(Boolean)).toHaveLength(3);
-  expect(out).toContain('-5m 00s');
+  expect(out).toContain('-5 min');
 });
 
 test('timeline shows who did what when, and text from outside cannot move the cursor', async () => {

@@ -37,7 +37,7 @@ test('--once prints the board when the stream has caught up and ends', async () 
     headers: { authorization: 'Bearer pk_test', accept: 'text/event-stream' },
   });
   expect(out.split('\n')[0]).toBe('2026-01-05 09:00:00 · 1 open ticket · 0 breached · live');
-  expect(out).toMatch(/T-2 +P1 +triaged +1h 00m +response/);
+  expect(out).toMatch(/T-2 +P1 +triaged +1 h +response/);
 });
 
 test('--json prints each event as it came', async () => {

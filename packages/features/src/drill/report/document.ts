@@ -1,5 +1,4 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import { isoIn } from '@perennial/domain/calendar/iso';
 import { msOf } from '@perennial/domain/contract/duration/parse';
 import { layoutMessages } from '@perennial/messages/report-layout';
 import type { Locale } from '@perennial/messages/translate';
@@ -11,6 +10,7 @@ import type { DrillReport } from '../records.ts';
 import { comparisonText } from '../rules/comparison-text.ts';
 import { type Outcome, shownState } from '../rules.ts';
 import { formatDuration } from '@perennial/messages/format/duration';
+import { formatInstant } from '@perennial/messages/format/time';
 
 const tones: Record<Outcome | 'limited', Tone> = {
   passed: 'good',
@@ -28,13 +28,10 @@ export const drillDocument = (
 ): PrintedDocument => {
   const { no, siteName, plan, targets, steps, result } = report;
   const t = recoveryTexts(lang);
-  const iso = isoIn(plan.timeZone);
   const time = (at: number | undefined): string =>
     at === undefined
       ? '–'
-      : iso(at)
-          .replace('T', ' ')
-          .replace(/(\.\d+)?(?=[+-]\d\d:\d\d$)/, ' ');
+      : formatInstant(at, plan.timeZone);
   const duration = (ms: number | undefined): string =>
     ms === undefined ? t('notMeasured') : formatDuration(Math.ceil(ms / 1_000) * 1_000, lang);
   const stateOf = (outcome: keyof typeof tones): Rich => ({

@@ -212,7 +212,7 @@ test.each([
   expect([others, commandsTo(ticket).filter(({ name }) => name === 'alert-ended')]).toEqual([[], []]);
   await play({ db: '.xxxxxxx....', a: '.xxxxxxx....', b: '.xxxxxxxxx..' });
   expect(commandsTo(ticket).slice(-2)).toMatchObject([
-    { body: { visibility: 'public', text: expect.stringContaining('故障持续 9 分 0 秒') } },
+    { body: { visibility: 'public', text: expect.stringContaining('故障持续 9 分钟') } },
     { name: 'alert-ended', body: { endedAt: morning + 10 * minute } },
   ]);
 });

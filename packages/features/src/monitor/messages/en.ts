@@ -200,6 +200,5 @@ export const texts = {
   'raised': 'A monitor of a higher level has failed as well',
   'ended': 'The service recovered at {at}, after {duration}.',
   'withdrawn': 'The failed monitors were disabled or removed at {at}. No recovery was observed.',
-  'duration': '{h, plural, =0 {} other {# h }}{m} min {s} s',
   'comma': ', ',
 } as const;

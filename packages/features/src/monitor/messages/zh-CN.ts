@@ -192,6 +192,5 @@ export const texts = {
   'raised': '更高级别的监控项也已检测失败',
   'ended': '服务已于 {at} 恢复，故障持续 {duration}。',
   'withdrawn': '相关监控项已于 {at} 停用或删除，未观测到服务恢复。',
-  'duration': '{h, plural, =0 {} other {# 小时 }}{m} 分 {s} 秒',
   'comma': '、',
 } satisfies Translation<typeof en.texts>;
