@@ -1,10 +1,10 @@
 /** The language and time zone of the running command, and its messages. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { cli as en } from '@perennial/messages/en/cli/index';
+import { localName } from '@perennial/messages/format/name';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { defineMessages, type Locale, type Translate } from '@perennial/messages/translate';
 import { cli as zhCN } from '@perennial/messages/zh-CN/cli/index';
-import { localName } from '@perennial/messages/format/name';
 
 type Reader = { locale: Locale; timeZone: () => string };
 

@@ -1,8 +1,8 @@
 import { settings } from '@perennial/cli-kit/env';
 import { secretsFrom } from '@perennial/cli-kit/secrets';
+import { systemTimeZone } from '@perennial/messages/format/zone';
 import { openBrowser } from './browser.ts';
 import { run } from './run.ts';
-import { systemTimeZone } from '@perennial/messages/format/zone';
 
 const stop = new AbortController();
 process.once('SIGINT', () => stop.abort());

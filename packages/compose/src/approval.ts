@@ -2,6 +2,8 @@
 
 import { awaitsReview, isConfirmable, reviewOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
+import { formatInstant } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { label } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import { storedIn } from '@perennial/messages/stored/read';
@@ -9,8 +11,6 @@ import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 import { briefMessage, summaryText, titleIn } from './summary/read.ts';
-import { formatInstant } from '@perennial/messages/format/time';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const notified = [
   'requested',

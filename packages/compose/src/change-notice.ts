@@ -1,12 +1,12 @@
 /** Emails about changes: the notice, its cancellation, a missing acknowledgement, and the assessment reminder. */
 
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { formatInstant } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
-import { formatInstant } from '@perennial/messages/format/time';
 
 type Facts = { notice: ChangeNotice; timeZone: string };
 

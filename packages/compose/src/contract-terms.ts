@@ -2,11 +2,11 @@
 import { availabilityClock } from '@perennial/domain/availability/rules';
 import type { Contract, OtherClause } from '@perennial/domain/contract/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { amountText } from '@perennial/messages/format/money';
 import { labelOrId } from '@perennial/messages/labels';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
-import { amountText } from '@perennial/messages/format/money';
-import { formatDuration } from '@perennial/messages/format/duration';
 
 /** As stored, or as the API returns them. */
 export type Amount = { fixed?: number; milliPct?: number; period?: string };

@@ -1,6 +1,6 @@
+import { localTitle, type Titled } from '@perennial/messages/format/name';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
-import { localTitle, type Titled } from '@perennial/messages/format/name';
 
 /** For a sentence, which names a contract without a title in words and not by its id. */
 export const contractName = (contract: Titled, locale: Locale): string =>

@@ -5,10 +5,10 @@ import {
   type Standing,
 } from '@perennial/domain/correction/rules';
 import { correctionMessages } from '@perennial/messages/correction';
+import { amountText } from '@perennial/messages/format/money';
 import { label } from '@perennial/messages/labels';
 import type { Locale } from '@perennial/messages/translate';
 import { periodText } from './period.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 export const differenceLines = (
   differences: readonly Difference[],

@@ -4,8 +4,8 @@ import { dayMs } from '@perennial/domain/calendar/dates';
 import { type Coverage, type Covered, isConclusive } from '@perennial/domain/coverage/rules';
 import type { MetricUnit } from '@perennial/domain/metrics/rules';
 import { coverageMessages } from '@perennial/messages/coverage';
-import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from '@perennial/messages/format/duration';
+import type { Locale } from '@perennial/messages/translate';
 
 export const coverageText = (coverage: Coverage | undefined, locale: Locale): string => {
   const t = coverageMessages(locale);

@@ -1,11 +1,11 @@
 /** Emails that tell a customer's people which system to work in during a cutover or a rollback. They contain no link. */
 
 import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { formatDeadline } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
-import { formatDeadline } from '@perennial/messages/format/time';
 
 export type CutoverNews =
   | 'cutover-called'

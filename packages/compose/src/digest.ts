@@ -2,11 +2,11 @@
 
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { PrintedCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { formatInstant } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { missingSigners } from './approval.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
-import { formatInstant } from '@perennial/messages/format/time';
 
 export type DigestFacts = {
   /** The reader's day, and instants in the reader's zone. */

@@ -3,10 +3,10 @@
 import type { ConfirmationLetter } from '@perennial/domain/approval/rules';
 import type { VendorContact } from '@perennial/domain/vendor/rules';
 import { confirmationMessages } from '@perennial/messages/confirmation';
+import { formatInstant } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import type { NoticeText } from './notice.ts';
-import { formatInstant } from '@perennial/messages/format/time';
 
 /** `expiresAt`: epoch ms; shown in the reader's `timeZone`. */
 export type LinkFacts = {

@@ -3,12 +3,12 @@
 import { describeTask } from '@perennial/domain/upgrade/manual/describe';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { isRollingBack, type SiteEventKind, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { timeText } from '@perennial/messages/format/time';
 import { label } from '@perennial/messages/labels';
 import { manualStepMessages } from '@perennial/messages/manual-step';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
-import { timeText } from '@perennial/messages/format/time';
 
 const taskEvents = [
   'task-opened',

@@ -1,12 +1,12 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { type EventKind, eventKinds } from '@perennial/domain/notice/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { formatInstant } from '@perennial/messages/format/time';
 import { locales } from '@perennial/messages/translate';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { describe, expect, test } from 'vitest';
 import { eventText } from './notice.ts';
 import { ticketLetter } from './ticket-letter.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
-import { formatInstant } from '@perennial/messages/format/time';
 
 const names: Record<string, string> = { 'li-wei': '李伟', 'inventory': '库存', 'core': '平台组' };
 const nameOf = (_: string, id: string): string | undefined => names[id];

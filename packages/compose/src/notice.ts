@@ -5,13 +5,13 @@ import type { EventKind } from '@perennial/domain/notice/rules';
 import { isRule } from '@perennial/domain/scope/rules';
 import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { formatDeadline, formatInstant } from '@perennial/messages/format/time';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import { conflictText, correctionText } from './ticket-context.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
-import { formatInstant, formatDeadline } from '@perennial/messages/format/time';
 
 export type NoticeText = { subject: string; text: string };
 

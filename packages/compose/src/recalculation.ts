@@ -1,7 +1,7 @@
 import type { RecalculationLine } from '@perennial/domain/recalculation/schema';
+import { signedAmountText } from '@perennial/messages/format/money';
 import { recalculationMessages } from '@perennial/messages/recalculation';
 import type { Locale } from '@perennial/messages/translate';
-import { signedAmountText } from '@perennial/messages/format/money';
 
 type Listed = { currency: string; lines: readonly RecalculationLine[]; signedAt?: unknown };
 

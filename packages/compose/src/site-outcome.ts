@@ -10,6 +10,7 @@ import {
   type SiteUpgrade,
 } from '@perennial/domain/upgrade/site/rules';
 import { releaseCheck, type Writer, type WriterHold } from '@perennial/domain/upgrade/writer-hold/rules';
+import { formatInstant } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
 import { english, textsOf } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
@@ -17,7 +18,6 @@ import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 import { hasFindings, notableHolds } from './site-warnings.ts';
-import { formatInstant } from '@perennial/messages/format/time';
 
 type Outcome = 'done' | 'rolled-back' | 'failed' | 'postponed' | 'offline' | 'writers-held' | 'kept';
 type Reader = { locale: Locale; timeZone: string };

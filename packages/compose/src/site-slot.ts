@@ -1,11 +1,11 @@
 /** Emails that tell a customer a new time for the upgrade of one of its sites. */
 
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { formatDeadline } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
-import { formatDeadline } from '@perennial/messages/format/time';
 
 type Slot = { cause: 'postponed' | 'retried'; startsAt?: number; downtimeMs?: number };
 

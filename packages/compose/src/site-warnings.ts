@@ -3,9 +3,9 @@
 import { dataCheck, hasReports, type SiteUpgrade, type StepRun } from '@perennial/domain/upgrade/site/rules';
 import type { Writer, WriterHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import { holdText } from '@perennial/domain/upgrade/writer-hold/text';
+import { formatInstant } from '@perennial/messages/format/time';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
-import { formatInstant } from '@perennial/messages/format/time';
 
 const spared: Writer['why'][] = ['ownAccount', 'application', 'excluded'];
 

@@ -5,14 +5,14 @@ import type { Reader } from '@perennial/domain/notice/subscribers';
 import { oneLine, shorten } from '@perennial/domain/text/rules';
 import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { formatDeadline } from '@perennial/messages/format/time';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import { staffMailMessages } from '@perennial/messages/staff-mail';
 import type { Locale } from '@perennial/messages/translate';
 import { lines, paragraphs } from './lines.ts';
 import { actorName, eventText, type NameOf, type NoticeText } from './notice.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
-import { formatDeadline } from '@perennial/messages/format/time';
 
 export type StaffView = {
   ticket: TicketRecord;

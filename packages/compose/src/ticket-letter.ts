@@ -4,13 +4,13 @@ import { isAnswer } from '@perennial/domain/ticket/message/rules';
 import { firstDeadline } from '@perennial/domain/ticket/open';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
+import { formatDeadline } from '@perennial/messages/format/time';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { lines, paragraphs } from './lines.ts';
 import { eventDetails, eventText, type NameOf, type NoticeText } from './notice.ts';
 import { linkOffer, placeName } from './ticket-context.ts';
-import { formatDeadline } from '@perennial/messages/format/time';
 
 type LetterView = {
   ticket: TicketRecord;

@@ -4,11 +4,11 @@ import { type Coverage, isConclusive } from '@perennial/domain/coverage/rules';
 import { percentText } from '@perennial/domain/metrics/percent';
 import type { Unmeasured } from '@perennial/domain/opening/rules';
 import type { WorkDone } from '@perennial/domain/work-done/rules';
+import { minuteText } from '@perennial/messages/format/time';
 import { openingMessages } from '@perennial/messages/opening';
 import type { Locale } from '@perennial/messages/translate';
 import { coverageText, ticketFigureText, withCoverage } from './coverage.ts';
 import { entryFacts } from './opening.ts';
-import { minuteText } from '@perennial/messages/format/time';
 
 /** Replaces a sentence such as "No incidents were reported". Undefined if that sentence is true. */
 export const noneText = (unmeasured: Unmeasured | undefined, locale: Locale): string | undefined => {

@@ -14,6 +14,8 @@ import {
   type SiteEventKind,
   type SiteUpgrade,
 } from '@perennial/domain/upgrade/site/rules';
+import { formatInstant } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import { manualStepMessages } from '@perennial/messages/manual-step';
@@ -27,8 +29,6 @@ import type { NoticeText } from './notice.ts';
 import { runSubject } from './run-subject.ts';
 import { finalLossOf } from './site-outcome.ts';
 import { hasFindings, holdParagraph, notableHolds, warnedSteps } from './site-warnings.ts';
-import { formatInstant } from '@perennial/messages/format/time';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const runCodes = {
   'blocked': 'run.blocked',

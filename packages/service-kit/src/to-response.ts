@@ -1,6 +1,6 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
-import { present } from './response.ts';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
+import { present } from './response.ts';
 
 export const chinaTime = isoIn(defaultTimeZone);
 

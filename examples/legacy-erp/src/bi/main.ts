@@ -6,9 +6,9 @@ import { runProbe } from '@perennial/connectors/probe/run';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { dayOf } from '@perennial/domain/calendar/dates';
 import type { QueryBatch } from '@perennial/domain/probe/batch';
+import { dateAt } from '@perennial/domain/time/dates';
 import { fillOperations } from './fill.ts';
 import { operationsOf } from './operations.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 const starting = startPostgres(['-c', 'jit=off', '-c', 'shared_buffers=32MB']);
 const stop = () => void starting.then((server) => server.stop()).finally(() => process.exit());

@@ -1,8 +1,9 @@
 /** The carrier's receipt for an SMS. Aliyun accepts a message before the carrier has seen it. */
+
+import { dayAt } from '@perennial/domain/time/china';
 import { z } from 'zod';
 import type { AliyunAccount, AliyunApi } from './api.ts';
 import { dialled } from './send.ts';
-import { dayAt } from '@perennial/domain/time/china';
 
 export type SentSms = { to: string; bizId: string; at: number };
 export type SmsReceipt = { state: 'pending' | 'delivered' | 'failed'; code: string };

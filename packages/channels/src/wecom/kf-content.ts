@@ -1,8 +1,8 @@
 /** The text and files of a WeChat message, including those inside a forwarded chat history. */
 import { oneLine } from '@perennial/domain/text/rules';
-import { z } from 'zod';
 import { minuteText } from '@perennial/messages/format/time';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
+import { z } from 'zod';
 
 export type KfMedia = { type: string; mediaId: string };
 
@@ -57,9 +57,7 @@ const parseEntry = (content: unknown): unknown => {
 const entryOf = (entry: z.infer<typeof entrySchema>, depth: number): KfContent => {
   const { sender_name: name = '?', send_time: seconds, msgtype, msg_content } = entry;
   const content = kfContent(parseEntry(msg_content), msgtype, depth + 1);
-  const time = seconds
-    ? ` (${minuteText(seconds * 1000, defaultTimeZone)})`
-    : '';
+  const time = seconds ? ` (${minuteText(seconds * 1000, defaultTimeZone)})` : '';
   const body = content.text || `[${content.media[0]?.type}]`;
   return { ...content, text: `${oneLine(name, 100)}${time}: ${body.replaceAll('\n', '\n  ')}` };
 };

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { backOffMs } from '@perennial/domain/time/back-off';
 import { createParser } from 'eventsource-parser';
 import { CliFailure, exitCode } from '../failure.ts';
 import { t } from '../language.ts';
 import { open, type Request } from './send.ts';
-import { backOffMs } from '@perennial/domain/time/back-off';
 
 /** `id` is the last one that the stream has sent. */
 export type ServerEvent = { event: string; data: string; id: string };
@@ -82,9 +82,11 @@ export async function* liveEvents(source: StreamSource): AsyncGenerator<ServerEv
     }
     if (signal.aborted) return;
     onState('reconnecting');
-    await delay(backOffMs(failures, { firstMs: retryMs, maxMs: 10_000 }), undefined, { signal }).catch((error: unknown) => {
-      if (!signal.aborted) throw error;
-    });
+    await delay(backOffMs(failures, { firstMs: retryMs, maxMs: 10_000 }), undefined, { signal }).catch(
+      (error: unknown) => {
+        if (!signal.aborted) throw error;
+      },
+    );
     failures += 1;
   }
 }

@@ -1,10 +1,10 @@
 /** Formats single values. A missing value is an empty string. */
 
 import { oneLine } from '@perennial/domain/text/rules';
-import { locale, timeZone } from '../language.ts';
-import { dateText, secondText } from '@perennial/messages/format/time';
 import { formatDuration as durationText } from '@perennial/messages/format/duration';
 import { amountText } from '@perennial/messages/format/money';
+import { dateText, secondText } from '@perennial/messages/format/time';
+import { locale, timeZone } from '../language.ts';
 
 /** `2026-01-05 09:00:00`. Text that is not a timestamp is returned unchanged. */
 export const formatTime = (time: string | number | null | undefined, zone = timeZone()): string => {

@@ -6,11 +6,11 @@ import { stepAudiences } from '@perennial/domain/sla/policy/rules';
 import { impacts, urgencies } from '@perennial/domain/ticket/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { yearMessages } from '@perennial/messages/contract-year';
+import { localName } from '@perennial/messages/format/name';
 import { label, labelOrId } from '@perennial/messages/labels';
 import { setupMessages } from '@perennial/messages/setup';
 import type { Locale } from '@perennial/messages/translate';
 import { type CreditTrigger, triggerText } from '../contract-terms.ts';
-import { localName } from '@perennial/messages/format/name';
 
 export type Names = {
   locale: Locale;

@@ -2,6 +2,9 @@
 
 import { serviceTerms } from '@perennial/domain/contract/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { amountText } from '@perennial/messages/format/money';
+import { localName } from '@perennial/messages/format/name';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { setupMessages } from '@perennial/messages/setup';
 import { summaryMessages } from '@perennial/messages/summary';
@@ -9,9 +12,6 @@ import type { Locale } from '@perennial/messages/translate';
 import { clauseText } from './clause-text.ts';
 import { creditNotationText } from './credit-text.ts';
 import { clauseLabel, type Names, recipientName } from './label.ts';
-import { amountText } from '@perennial/messages/format/money';
-import { formatDuration } from '@perennial/messages/format/duration';
-import { localName } from '@perennial/messages/format/name';
 
 type FieldChange = { path: string; old?: unknown; new?: unknown };
 export type DiffContext = Names & { currency: string; oldCurrency?: string; withDetails?: boolean };

@@ -8,9 +8,9 @@ import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report
 import { oneLine } from '@perennial/domain/text/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import type { Titles, WorkItem } from '@perennial/domain/work-done/rules';
+import { amountText } from '@perennial/messages/format/money';
 import { highlightMessages } from '@perennial/messages/highlights';
 import type { Locale } from '@perennial/messages/translate';
-import { amountText } from '@perennial/messages/format/money';
 
 export type Reported = Pick<QuarterlyReport, 'contract' | 'workDone' | 'unmeasured' | 'feeAdjustment'> & {
   figures: readonly Omit<Figure, 'evidence'>[];

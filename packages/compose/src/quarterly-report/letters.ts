@@ -2,13 +2,13 @@
 
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Titles } from '@perennial/domain/work-done/rules';
+import { localTitle } from '@perennial/messages/format/name';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from '../lines.ts';
 import type { NoticeText } from '../notice.ts';
 import { periodText } from '../period.ts';
 import { highlightsOf, reportedQuarter, reportLetter } from './highlights.ts';
-import { localTitle } from '@perennial/messages/format/name';
 
 type Facts = { report: Pick<QuarterlyReport, 'contract' | 'period'> };
 

@@ -3,10 +3,10 @@ import {
   preventionRows,
   preventionUnits,
 } from '@perennial/domain/quarterly-report/prevention/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
 import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import type { Locale } from '@perennial/messages/translate';
 import { coveredText } from '../coverage.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
 
 /** Each figure's name and value. */
 export const preventionFacts = (

@@ -8,13 +8,13 @@ import { costOf, type RecalculationLine } from '@perennial/domain/recalculation/
 import type { Summary } from '@perennial/domain/signature/rules';
 import type { Titles } from '@perennial/domain/work-done/rules';
 import { contractSummaryMessages } from '@perennial/messages/contract-summary';
+import { amountText } from '@perennial/messages/format/money';
 import { label } from '@perennial/messages/labels';
 import { contractName } from '../contract-title.ts';
 import { periodText } from '../period.ts';
 import { highlightsOf, reportedQuarter } from '../quarterly-report/highlights.ts';
 import { noneText } from '../unmeasured.ts';
 import { unitsText } from './words.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 export const overdrawSummary = ({ service, period, unit, units }: Overdraw): Summary =>
   summarize(contractSummaryMessages, (t, common, locale) => ({

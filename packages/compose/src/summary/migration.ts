@@ -9,6 +9,8 @@ import { targetTables } from '@perennial/domain/migration/plan/trial-load';
 import type { Measured, Reconciliation, ReportScope } from '@perennial/domain/migration/report/rules';
 import type { MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { listText } from '@perennial/messages/format/name';
 import { labelOrId } from '@perennial/messages/labels';
 import type { Text } from '@perennial/messages/message';
 import { reconciliationMessages } from '@perennial/messages/reconciliation';
@@ -27,8 +29,6 @@ import {
   replacementIn,
 } from '../reconciliation/sentences.ts';
 import { type Cost, costLines, startWithin } from './words.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
-import { listText } from '@perennial/messages/format/name';
 
 /** `site` is a name. */
 type Named = { no: string; site: string };

@@ -9,6 +9,9 @@ import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import { isScriptless } from '@perennial/domain/upgrade/manual/scriptless';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { listText } from '@perennial/messages/format/name';
+import { timeText } from '@perennial/messages/format/time';
 import { label } from '@perennial/messages/labels';
 import { manualStepMessages } from '@perennial/messages/manual-step';
 import { runSummaryMessages } from '@perennial/messages/run-summary';
@@ -17,9 +20,6 @@ import type { Locale } from '@perennial/messages/translate';
 import { listLines } from './coverage.ts';
 import { manualLines } from './manual-steps.ts';
 import { type Cost, costLines, sitesText } from './words.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
-import { timeText } from '@perennial/messages/format/time';
-import { listText } from '@perennial/messages/format/name';
 
 export type UpgradeFacts = {
   no: string;

@@ -3,16 +3,19 @@
 import type { ApprovalPolicy } from '@perennial/domain/approval/rules';
 import { dayMs, hourMs } from '@perennial/domain/calendar/dates';
 import { type Entitlement, type Metering, priceOf } from '@perennial/domain/entitlement/rules';
+import { amountText } from '@perennial/messages/format/money';
+import { listText } from '@perennial/messages/format/name';
 import { runSummaryMessages } from '@perennial/messages/run-summary';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
-import { amountText } from '@perennial/messages/format/money';
-import { listText } from '@perennial/messages/format/name';
 
 export const sitesText = (names: readonly string[], locale: Locale): string =>
   names.length <= 3
     ? listText(names, locale)
-    : runSummaryMessages(locale)('sites', { first: listText(names.slice(0, 2), locale), count: names.length });
+    : runSummaryMessages(locale)('sites', {
+        first: listText(names.slice(0, 2), locale),
+        count: names.length,
+      });
 
 export const startWithin = ({ validForMs }: ApprovalPolicy, locale: Locale): string =>
   validForMs === undefined

@@ -1,10 +1,10 @@
 import { isUtf8 } from 'node:buffer';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
+import { isBlank, type Lexeme, lexSql } from '@perennial/domain/sql/lexer';
 import type { Query } from 'mysql2';
 import { addressOf } from '../database/mysql/address.ts';
 import type { Reader, Row } from './reader.ts';
-import { isBlank, type Lexeme, lexSql } from '@perennial/domain/sql/lexer';
 
 const reading = /^(?:USAGE|SELECT|SHOW VIEW|SHOW DATABASES|PROCESS|REPLICATION CLIENT|\w+ MONITOR)$/;
 
@@ -100,8 +100,7 @@ export const mysqlReader = async (
     },
     // A read-only transaction still permits SET GLOBAL, KILL and SELECT … INTO OUTFILE.
     requireQuery: async (query) => {
-      if (!isQuery(query) || /(?:OUT|DUMP)FILE\s*['"/*#-]/i.test(query))
-        throw new Error(notQuery);
+      if (!isQuery(query) || /(?:OUT|DUMP)FILE\s*['"/*#-]/i.test(query)) throw new Error(notQuery);
       await run('START TRANSACTION READ ONLY');
     },
     runOwn: (sql, onRow) => (onRow ? stream(connection.query(sql), onRow) : run(sql)),

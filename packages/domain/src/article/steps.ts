@@ -1,13 +1,14 @@
 /** The steps of an article: those of its revisions, and confirming that the published one is still right. */
+
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
 import { Temporal } from 'temporal-polyfill';
 import { DomainError, invalidField } from '../errors.ts';
 import type { Revision, Stamp } from '../revision/rules.ts';
 import { takeStep } from '../revision/steps.ts';
+import { dateAt } from '../time/dates.ts';
 import type { Article, ArticleContent } from './rules.ts';
 import type { ArticleStep } from './schema.ts';
-import { dateAt } from '../time/dates.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export type ArticleChange = { article: Article; retired?: Revision<ArticleContent> | undefined };
 

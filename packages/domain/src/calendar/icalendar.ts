@@ -1,7 +1,8 @@
 /** A calendar's closed and special dates of one year as an iCalendar file (RFC 5545). */
+
+import { localName } from '@perennial/messages/format/name';
 import { dateOf, dayOf } from './dates.ts';
 import type { Calendar, Named, SpecialDay } from './rules.ts';
-import { localName } from '@perennial/messages/format/name';
 
 export type IcalendarOptions = {
   year: number;

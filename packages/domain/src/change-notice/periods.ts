@@ -1,5 +1,6 @@
 /** When a notice period ends, by the hours of the contract. */
 
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
 import { businessHours, type CalendarLookup } from '../calendar/hours.ts';
 import type { RiskClass } from '../change/rules.ts';
@@ -8,7 +9,6 @@ import { refusedBy } from '../errors.ts';
 import type { Release } from '../release/rules.ts';
 import type { Target } from '../sla/policy/rules.ts';
 import type { GivenNotice, NoticeKind, NoticeTerms } from './rules.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** Holds where a contract says nothing: working days are Monday to Friday in China. */
 export const usualNotice: NoticeTerms = {

@@ -1,11 +1,11 @@
 /** What is signed before a change is made: its content to the letter, and the sentence the signers agree to. */
 
 import { createHash } from 'node:crypto';
+import { listText } from '@perennial/messages/format/name';
 import { statementOf } from '@perennial/messages/statement';
 import { canonicalize } from '../signature/canonicalize.ts';
 import type { RecordRef, Statement } from '../signature/rules.ts';
 import type { ChangeRecord } from './rules.ts';
-import { listText } from '@perennial/messages/format/name';
 
 /** The gate a change is approved at. */
 export const changeGate = 'change';
@@ -51,7 +51,5 @@ export const changeStatement = ({
     model,
     kind: repeatable ? 'repeatable' : model && 'repeat',
   };
-  return statementOf((t, locale) =>
-    t('change', { ...params, sites: listText(sites, locale) }),
-  );
+  return statementOf((t, locale) => t('change', { ...params, sites: listText(sites, locale) }));
 };

@@ -1,5 +1,5 @@
-import type { Per, ServiceKey } from './rules.ts';
 import { dateAt } from '../time/dates.ts';
+import type { Per, ServiceKey } from './rules.ts';
 
 /** The calendar period of an instant: `2026`, `2026-Q1` or `2026-03`. A contract's own periods are in `contract/periods.ts`. */
 export const periodOf = (per: Per, at: number, timeZone: string): string => {

@@ -1,9 +1,9 @@
 /** The version plan as a customer reads it: what comes when, and which sites have it already. */
 import type { Site, VersionPlan } from '../register/schema.ts';
 import { compareVersions } from '../release/versions.ts';
+import { dateAt } from '../time/dates.ts';
 import type { PlanEntry } from './rules.ts';
 import { plansFor } from './versions.ts';
-import { dateAt } from '../time/dates.ts';
 
 /** In the order of their dates. `now`: epoch ms. */
 export const versionPlan = (

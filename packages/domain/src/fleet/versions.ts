@@ -1,7 +1,7 @@
 import type { Site, VersionPlan } from '../register/schema.ts';
 import { compareVersions } from '../release/versions.ts';
-import type { Drift, PlannedVersion, SiteVersion, VersionState } from './rules.ts';
 import { dateAt } from '../time/dates.ts';
+import type { Drift, PlannedVersion, SiteVersion, VersionState } from './rules.ts';
 
 type Place = Pick<Site, 'id' | 'customer' | 'timeZone' | 'installed'>;
 

@@ -2,12 +2,12 @@ import { attainmentOf } from '../attainment/attainment.ts';
 import { adjustFee } from '../fee/adjust.ts';
 import { distribution } from '../metrics/distribution.ts';
 import { sample } from '../oversight/sample.ts';
+import { dateAt } from '../time/dates.ts';
 import { evidenceOf } from './evidence.ts';
 import { figuresOf } from './figures.ts';
 import { kept } from './kept.ts';
 import type { ActionFact, QuarterFacts, QuarterlyReport } from './rules.ts';
 import { worth } from './worth.ts';
-import { dateAt } from '../time/dates.ts';
 
 const followed = (actions: ActionFact[], today: string): QuarterlyReport['actions'] =>
   actions

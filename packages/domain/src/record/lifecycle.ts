@@ -1,12 +1,13 @@
 /** How a standard record changes, and when it is overdue. */
+
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
 import type { Change, JsonValue } from '../audit/rules.ts';
 import { DomainError } from '../errors.ts';
 import { canonicalize } from '../signature/canonicalize.ts';
+import { dateAt } from '../time/dates.ts';
 import { fieldValue, type StandardRecord, type StandardType } from './define.ts';
 import type { RecordUpdate } from './schema.ts';
-import { dateAt } from '../time/dates.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** A new version of a record, and its audit event. The event's action is `{type}.{action}`. */
 export type Edit<R> = { record: R; action: string; reason?: string; changes?: Change[] };

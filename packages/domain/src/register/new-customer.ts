@@ -1,9 +1,9 @@
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { z } from 'zod';
 import { timeZone } from '../calendar/time-zone.ts';
 import { reasonText } from '../reason/schema.ts';
 import { planContractBody } from '../service-plan/schema.ts';
 import { customerRow, registerId, siteRow } from './schema.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** The options of `perennial customer add`. */
 export const newCustomer = z.object({

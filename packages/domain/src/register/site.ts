@@ -1,5 +1,6 @@
 /** A customer's site: what is installed there, how it is reached, and when it may be changed. */
 
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { maintenance } from '../freeze/schema.ts';
@@ -12,7 +13,6 @@ import { cover, exclusions } from '../site-data/schema.ts';
 import { targetRef } from '../upgrade/target/schema.ts';
 import { contactList } from './contact.ts';
 import { productId, registerId } from './id.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const text = (max: number) => z.string().trim().min(1).max(max);
 

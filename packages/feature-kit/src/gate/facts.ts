@@ -20,5 +20,4 @@ export const capped = (d: DeliveryTranslate, lines: string[], total = lines.leng
 
 export const superseded = (d: DeliveryTranslate): Fact[] => fact(d('basis.note'), d('basis.superseded'));
 
-export const timeText = (at: number | string): string =>
-  `${minuteText(at, defaultTimeZone)} (UTC+8)`;
+export const timeText = (at: number | string): string => `${minuteText(at, defaultTimeZone)} (UTC+8)`;

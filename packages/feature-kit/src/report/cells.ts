@@ -2,8 +2,8 @@
 
 import { hourMs } from '@perennial/domain/calendar/dates';
 import { localAt } from '@perennial/domain/calendar/zone';
-import type { Cell } from 'write-excel-file/node';
 import { currencyDigits } from '@perennial/messages/format/money';
+import type { Cell } from 'write-excel-file/node';
 
 export const heading = (text: string): Cell => ({ value: text, type: String, fontWeight: 'bold' });
 export const text = (value: string): Cell => ({ value, type: String });

@@ -1,12 +1,12 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import { unknownPlace } from '@perennial/domain/ticket/context/rules';
+import { localName, localTitle } from '@perennial/messages/format/name';
 import { layoutMessages } from '@perennial/messages/report-layout';
 import { contextMessages } from '@perennial/messages/ticket-context';
 import type { Locale } from '@perennial/messages/translate';
 import type { Issuer, Letterhead } from '@perennial/report-layout/page/model';
 import { everyItem } from '@perennial/store/every-item';
 import type { PlatformStore } from '@perennial/store/ports';
-import { localTitle, localName } from '@perennial/messages/format/name';
 
 export type LetterheadStore = Pick<PlatformStore, 'identity' | 'registers' | 'contracts'>;
 

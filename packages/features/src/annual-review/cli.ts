@@ -6,7 +6,7 @@ import { download } from '@perennial/cli-kit/http/reporting';
 import { locale } from '@perennial/cli-kit/language';
 import { choice, integer, pagedCommand } from '@perennial/cli-kit/options/common';
 import { requireReason } from '@perennial/cli-kit/options/reason';
-import { formatTime, paragraphs, formatMoney } from '@perennial/cli-kit/output/format';
+import { formatMoney, formatTime, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, grid, heading, table } from '@perennial/cli-kit/output/table';
 import type { AnnualReview } from '@perennial/client/client';
 import { coveredShare } from '@perennial/compose/unmeasured';

@@ -1,8 +1,9 @@
 /** The texts of annual reviews that the report, mail, the CLI and the console share. */
+
+import { amountText } from '@perennial/messages/format/money';
 import { defineMessages, type Locale } from '@perennial/messages/translate';
 import * as en from './messages/en.ts';
 import * as zhCN from './messages/zh-CN.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 export const annualMessages = defineMessages(en.texts, zhCN.texts);
 export const annualReviewPages = defineMessages(en.pages, zhCN.pages);

@@ -5,14 +5,14 @@ import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { Summary } from '@perennial/domain/signature/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import type { Titles } from '@perennial/domain/work-done/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { amountText } from '@perennial/messages/format/money';
 import { labelOrId } from '@perennial/messages/labels';
 import { defineMessages } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import { annualMessages, annualWords } from './messages.ts';
 import { type AnnualReport, offeredOptions, reportedYear } from './rules.ts';
-import { amountText } from '@perennial/messages/format/money';
-import { formatDuration } from '@perennial/messages/format/duration';
 
 const messages = defineMessages(en, zhCN);
 

@@ -1,6 +1,8 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
 import { DomainError, notFound } from '@perennial/domain/errors';
 import { sendDownload } from '@perennial/feature-kit/http/download';
+import { dateText } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { invalid } from '@perennial/service-kit/problem';
@@ -11,8 +13,6 @@ import type { Routes } from '../api-deps.ts';
 import { findTicket } from '../ticket/api/index.ts';
 import { isProgram, mediaTypeOf } from './actions/media-type.ts';
 import { attachmentSchema } from './api/responses.ts';
-import { dateText } from '@perennial/messages/format/time';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export const attachmentBytes = 25 * 1024 * 1024;
 
@@ -54,7 +54,9 @@ export const routes: Routes = (app, { store }) => {
     const file = await store.attachments.get(c.var.scope, sha256);
     if (file) return file;
     const removedAt = await store.retention.removedAt(c.var.scope.tenant, sha256);
-    throw removedAt ? notFound(msg('attachment.purged', { date: dateText(removedAt, defaultTimeZone) })) : missing();
+    throw removedAt
+      ? notFound(msg('attachment.purged', { date: dateText(removedAt, defaultTimeZone) }))
+      : missing();
   };
   const send = (
     c: Context<AppEnv>,

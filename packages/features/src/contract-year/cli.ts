@@ -1,13 +1,13 @@
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { locale } from '@perennial/cli-kit/language';
 import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
+import { formatDate } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { ContractYear, ServiceDelivery } from '@perennial/client/client';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
 import { label } from '@perennial/messages/labels';
 import { exportYear } from './cli/export.ts';
-import { formatDate } from '@perennial/cli-kit/output/format';
 
 const countsOf = ({ done, open, overdue, missed, untracked }: ContractYear['summary']): string =>
   yearMessages(locale())('counts', { done, open, overdue: overdue + missed, untracked });

@@ -2,11 +2,11 @@ import { type Cost, costLines } from '@perennial/compose/summary/words';
 import { summarize } from '@perennial/domain/approval/summary';
 import { shareOf } from '@perennial/domain/ledger/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
+import { amountText } from '@perennial/messages/format/money';
 import { defineMessages, type Locale } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import type { Customization } from './rules.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 const messages = defineMessages(en, zhCN);
 

@@ -1,11 +1,11 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { fact } from '@perennial/feature-kit/gate/facts';
+import { formatDuration } from '@perennial/messages/format/duration';
 import type { Describe, GatesOf } from '../gate.ts';
 import { recoveryTexts } from '../protection/messages.ts';
 import { sendSignedReport } from './actions/send-report.ts';
 import type { meta } from './meta.ts';
 import { manualResult } from './rules/manual.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
 
 const describeDrill: Describe = async (store, scope, { subject }) => {
   const drill = await store.drills.get(scope, subject.id);

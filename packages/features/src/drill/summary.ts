@@ -1,6 +1,8 @@
 import { type Cost, costLines } from '@perennial/compose/summary/words';
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Summary } from '@perennial/domain/signature/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { timeText } from '@perennial/messages/format/time';
 import { label } from '@perennial/messages/labels';
 import type { Locale } from '@perennial/messages/translate';
 import { defineMessages } from '@perennial/messages/translate';
@@ -11,8 +13,6 @@ import type { Drill } from './records.ts';
 import { comparisonText } from './rules/comparison-text.ts';
 import { manualResult } from './rules/manual.ts';
 import { type DrillResult, shownState } from './rules.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
-import { timeText } from '@perennial/messages/format/time';
 
 const messages = defineMessages(en, zhCN);
 

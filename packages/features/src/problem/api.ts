@@ -3,6 +3,8 @@ import { invalidField, refusedBy } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { addReadRoutes, tagOf } from '@perennial/feature-kit/record/read-routes';
+import { dateText } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { type Message, msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import { list } from '@perennial/service-kit/response';
@@ -17,8 +19,6 @@ import { problemBodies as bodies } from './model.ts';
 import { problem as type } from './records.ts';
 import { newProblem, withIncidents } from './rules/steps.ts';
 import type { Problem } from './rules.ts';
-import { dateText } from '@perennial/messages/format/time';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const missing = (code: string, message: Message) => refusedBy('record.illegalTransition', code, message);
 

@@ -5,11 +5,11 @@ import { locale } from '@perennial/cli-kit/language';
 import { type BodyOptions, bodyOptions, required } from '@perennial/cli-kit/options/body';
 import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
 import { instant, wholeNumber } from '@perennial/cli-kit/options/parse';
+import { formatDate, formatTime } from '@perennial/cli-kit/output/format';
 import { facts, grid, table } from '@perennial/cli-kit/output/table';
 import type { ProblemRecord, ProblemSummary } from '@perennial/client/client';
 import { problemMessages } from './messages.ts';
 import { causeCategories, problemActionKinds, problemStates, type stepNeeds } from './rules.ts';
-import { formatDate, formatTime } from '@perennial/cli-kit/output/format';
 
 const rowOf = ({ no, state, owner, incidents, title }: ProblemSummary) => ({
   no,

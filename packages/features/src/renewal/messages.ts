@@ -1,8 +1,8 @@
+import { amountText } from '@perennial/messages/format/money';
 import { defineMessages, type Locale } from '@perennial/messages/translate';
 import { texts as en } from './messages/en.ts';
 import { texts as zhCN } from './messages/zh-CN.ts';
 import type { Renewal } from './records.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 export const renewalMessages = defineMessages(en, zhCN);
 

@@ -8,13 +8,13 @@ import { shareOf } from '@perennial/domain/ledger/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { dateAt } from '@perennial/domain/time/dates';
+import { amountText } from '@perennial/messages/format/money';
 import { msg } from '@perennial/messages/message';
 import type { Locale } from '@perennial/messages/translate';
 import type { ApprovalDraft } from '@perennial/store/ports';
 import type { Store } from '../store.ts';
 import { feeChangeText, renewalMessages, renewalWords } from './messages.ts';
 import type { Renewal } from './records.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 const partsOf = (renewal: Renewal, contract: Contract, locale: Locale): SummaryParts => {
   const t = renewalMessages(locale);

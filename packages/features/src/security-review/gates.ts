@@ -1,9 +1,9 @@
 import { fact, superseded } from '@perennial/feature-kit/gate/facts';
+import { registeredName } from '@perennial/store/register/name';
 import type { Describe, GatesOf } from '../gate.ts';
 import { securityTexts } from '../protection/messages.ts';
 import { decisionsHash } from './actions/decide.ts';
 import type { meta } from './meta.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 /** Every account is listed, because the signature is for each. */
 const describeReview: Describe = async (store, scope, { subject, record }) => {

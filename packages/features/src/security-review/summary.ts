@@ -1,10 +1,10 @@
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Summary } from '@perennial/domain/signature/rules';
+import { listText } from '@perennial/messages/format/name';
 import { defineMessages } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import type { SecurityReview } from './records.ts';
-import { listText } from '@perennial/messages/format/name';
 
 const messages = defineMessages(en, zhCN);
 

@@ -5,12 +5,12 @@ import { textHash } from '@perennial/domain/hash/text';
 import type { Site } from '@perennial/domain/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import { timeText } from '@perennial/messages/format/time';
 import { defineMessages, type Locale } from '@perennial/messages/translate';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import type { Leftover } from './rules.ts';
-import { timeText } from '@perennial/messages/format/time';
 
 const messages = defineMessages(en, zhCN);
 

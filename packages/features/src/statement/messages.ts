@@ -1,7 +1,7 @@
+import { amountText } from '@perennial/messages/format/money';
 import { defineMessages, type Locale } from '@perennial/messages/translate';
 import * as en from './messages/en.ts';
 import * as zhCN from './messages/zh-CN.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 export const accountMessages = defineMessages(en.texts, zhCN.texts);
 

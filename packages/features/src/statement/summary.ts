@@ -1,11 +1,11 @@
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
+import { amountText } from '@perennial/messages/format/money';
 import { defineMessages } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import { type LoadedStatement, lineKinds } from './model.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 const messages = defineMessages(en, zhCN);
 

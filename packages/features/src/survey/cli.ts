@@ -4,7 +4,7 @@ import { locale } from '@perennial/cli-kit/language';
 import { bodyOptions } from '@perennial/cli-kit/options/body';
 import { pagedCommand } from '@perennial/cli-kit/options/common';
 import { number, repeated, yesOrNo } from '@perennial/cli-kit/options/kinds';
-import { formatTime, joined, labelled, paragraphs, formatDate } from '@perennial/cli-kit/output/format';
+import { formatDate, formatTime, joined, labelled, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Survey, SurveyPlan } from '@perennial/client/client';
 import { surveyMessages } from './messages.ts';

@@ -9,7 +9,7 @@ import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
 import { number, repeated, yesOrNo } from '@perennial/cli-kit/options/kinds';
 import { instant } from '@perennial/cli-kit/options/parse';
 import { withRequiredReason } from '@perennial/cli-kit/options/reason';
-import { formatTime, joined, lines, paragraphs, formatDate } from '@perennial/cli-kit/output/format';
+import { formatDate, formatTime, joined, lines, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Standing, TrainingRecord, TrainingSession } from '@perennial/client/client';
 import { effectMethods, effectResults, trainingMethods } from '@perennial/domain/people/training/rules';

@@ -19,7 +19,9 @@ export const formatDuration = (ms: number, locale: Locale): string => {
     [s < 3_600 ? s % 60 : 0, 'second'],
   ] as const;
   const units = timeUnits[locale];
-  return parts.flatMap(([n, unit]) => (n === 0 ? [] : `${n} ${units[unit]}`)).join(' ') || `0 ${units.second}`;
+  return (
+    parts.flatMap(([n, unit]) => (n === 0 ? [] : `${n} ${units[unit]}`)).join(' ') || `0 ${units.second}`
+  );
 };
 
 /** `1 d 2 h`, `2 h 5 min`, `5 min` or `20 s`, without a sign. */

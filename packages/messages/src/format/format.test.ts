@@ -45,7 +45,12 @@ const at = Date.parse('2026-01-04T16:05:09.999Z');
 test.each([
   ['Asia/Shanghai', '2026-01-05 00:05:09 (UTC+08:00)', '2026-01-05 00:05', '1月5日 00:05'],
   ['UTC', '2026-01-04 16:05:09 (UTC+00:00)', '2026-01-04 16:05 (UTC+00:00)', '1月4日 16:05 (UTC+00:00)'],
-  ['America/St_Johns', '2026-01-04 12:35:09 (UTC-03:30)', '2026-01-04 12:35 (UTC-03:30)', '1月4日 12:35 (UTC-03:30)'],
+  [
+    'America/St_Johns',
+    '2026-01-04 12:35:09 (UTC-03:30)',
+    '2026-01-04 12:35 (UTC-03:30)',
+    '1月4日 12:35 (UTC-03:30)',
+  ],
 ])('an instant in %s', (zone, instant, minute, deadline) => {
   expect(formatInstant(at, zone)).toBe(instant);
   expect(timeText(at, zone, 'zh-CN')).toBe(minute);

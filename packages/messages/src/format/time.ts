@@ -31,7 +31,8 @@ export const todayIn = (timeZone: string): string => dateText(Date.now(), timeZo
 
 /** `UTC+08:00` */
 const offsetText = (at: Instant, timeZone: string): string => {
-  const [, offset = '+00:00'] = /GMT(.+)?$/.exec(formatted(at, 'en', { timeZoneName: 'longOffset', timeZone })) ?? [];
+  const [, offset = '+00:00'] =
+    /GMT(.+)?$/.exec(formatted(at, 'en', { timeZoneName: 'longOffset', timeZone })) ?? [];
   return `UTC${offset}`;
 };
 

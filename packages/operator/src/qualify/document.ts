@@ -1,3 +1,6 @@
+import { amountText } from '@perennial/messages/format/money';
+import { formatInstant } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { qualifyMessages } from '@perennial/messages/qualify';
 import type { Locale } from '@perennial/messages/translate';
 import { validationMessages } from '@perennial/messages/validation';
@@ -8,9 +11,6 @@ import {
   validationSections,
 } from '@perennial/report-layout/validation/sections';
 import { type Qualification, results, type StepResult } from './protocol.ts';
-import { amountText } from '@perennial/messages/format/money';
-import { formatInstant } from '@perennial/messages/format/time';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Translate = ReturnType<typeof qualifyMessages>;
 

@@ -1,12 +1,12 @@
 /** Formats the values of a migration report in one language. Times are in the zone named on its first page. */
 
+import { formatDuration, timeUnits } from '@perennial/messages/format/duration';
+import { secondText } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { migrationReportMessages } from '@perennial/messages/migration-report';
 import type { Locale } from '@perennial/messages/translate';
 import type { NameOf, Rich, Tone } from '../page/model.ts';
-import { formatDuration, timeUnits } from '@perennial/messages/format/duration';
-import { secondText } from '@perennial/messages/format/time';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const tones: Record<string, Tone> = {
   passed: 'good',
@@ -33,9 +33,7 @@ export const formatter = (lang: Locale, nameOf?: NameOf) => ({
   count: (n: number): string => n.toLocaleString('en'),
   /** `2026-01-05 09:00:00`; a dash for what has not happened. */
   at: (instant: string | undefined): string =>
-    instant === undefined
-      ? '–'
-      : secondText(instant, defaultTimeZone),
+    instant === undefined ? '–' : secondText(instant, defaultTimeZone),
   /** Below a minute to the tenth of a second. */
   span: (ms: number | undefined): string => {
     if (ms === undefined) return '–';

@@ -13,6 +13,7 @@ import type {
   ReportApproval,
 } from '@perennial/domain/migration/report/rules';
 import type { SignOffCaveat } from '@perennial/domain/migration/run/sign-off';
+import { defaultTimeZone, zoneName } from '@perennial/messages/format/zone';
 import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import type { Locale } from '@perennial/messages/translate';
 import type { Cell, Letterhead, PrintedDocument, Rich, Section } from '../page/model.ts';
@@ -20,7 +21,6 @@ import { caveat, failure } from '../page/sections.ts';
 import { signaturesSection } from '../page/signatures.ts';
 import { type Formatter, formatter } from './format.ts';
 import { risksSection } from './measured-sections.ts';
-import { zoneName, defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** `approval` is absent until the reconciliation has been put to the customer. */
 export type IssuedReconciliation = {

@@ -6,15 +6,15 @@ import { percentText } from '@perennial/domain/metrics/percent';
 import type { MetricUnit, Words } from '@perennial/domain/metrics/rules';
 import type { Unmeasured } from '@perennial/domain/opening/rules';
 import type { QuarterNames } from '@perennial/domain/quarterly-report/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { amountText } from '@perennial/messages/format/money';
+import { listText, localTitle, type Titled } from '@perennial/messages/format/name';
+import { minuteText } from '@perennial/messages/format/time';
+import { zoneName } from '@perennial/messages/format/zone';
 import { labelOrId } from '@perennial/messages/labels';
 import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import { layoutMessages } from '@perennial/messages/report-layout';
 import type { Locale } from '@perennial/messages/translate';
-import { amountText } from '@perennial/messages/format/money';
-import { zoneName } from '@perennial/messages/format/zone';
-import { formatDuration } from '@perennial/messages/format/duration';
-import { localTitle, type Titled, listText } from '@perennial/messages/format/name';
-import { minuteText } from '@perennial/messages/format/time';
 
 /** `names`: as the registers had them when the report was made. */
 export const formatter = (
@@ -51,8 +51,7 @@ export const formatter = (
     attainment: (pct: number): string => attainmentText(pct, unmeasured, lang),
     /** A sentence that says that nothing happened, as far as the records can show it. */
     none: (text: string): string => noneText(unmeasured, lang) ?? text,
-    at: (instant: number): string =>
-      minuteText(instant, timeZone),
+    at: (instant: number): string => minuteText(instant, timeZone),
     clock: (name: string): string => labelOrId(lang, 'clock', name),
     value: (unit: MetricUnit, value: number, currency = ''): string => {
       switch (unit) {

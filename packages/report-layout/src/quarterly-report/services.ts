@@ -4,11 +4,11 @@ import { hourMs } from '@perennial/domain/calendar/dates';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { percentOf } from '@perennial/domain/metrics/percent';
 import type { DrawFact, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { timeUnits } from '@perennial/messages/format/duration';
 import { openingMessages } from '@perennial/messages/opening';
 import type { Cell, Section } from '../page/model.ts';
 import { tableOr } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
-import { timeUnits } from '@perennial/messages/format/duration';
 
 export const creditsSection = ({ credits }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('credits'),

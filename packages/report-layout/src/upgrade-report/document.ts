@@ -1,10 +1,10 @@
 import type { UpgradeReport } from '@perennial/domain/upgrade/report/report';
+import { defaultTimeZone, zoneName } from '@perennial/messages/format/zone';
 import type { Locale } from '@perennial/messages/translate';
 import type { Letterhead, PrintedDocument } from '../page/model.ts';
 import { upgradeFormatter } from './format.ts';
 import { upgradeSections } from './sections.ts';
 import { upgradeSummary } from './summary.ts';
-import { zoneName, defaultTimeZone } from '@perennial/messages/format/zone';
 
 const maxBars = 8;
 

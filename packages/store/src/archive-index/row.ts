@@ -5,7 +5,7 @@
 
 import { countsAt } from '@perennial/domain/attainment/in-period';
 import { reportedPlace } from '@perennial/domain/ticket/context/rules';
-import { type TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { mongo } from 'mongoose';
 import type { TicketRow } from '../ticket/row.ts';
 import { duesOf, promisesOf } from './promises.ts';

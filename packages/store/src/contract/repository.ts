@@ -3,7 +3,7 @@ import type { Contract } from '@perennial/domain/contract/schema';
 import { contractsAtSites } from '@perennial/domain/contract/sites';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { includes, dateAt } from '@perennial/domain/time/dates';
+import { dateAt, includes } from '@perennial/domain/time/dates';
 import { sharedRead } from '../core/batch.ts';
 import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';

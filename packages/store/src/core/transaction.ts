@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import { backOffMs } from '@perennial/domain/time/back-off';
 import { MongoServerError } from 'mongodb';
 import type { mongo } from 'mongoose';
 import { CommitUnknown, hasLabel, isOutage } from './outage.ts';
-import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type Session = mongo.ClientSession;
 

@@ -1,10 +1,10 @@
 /** Starts the workflows intake has promised: each once, in the order they came, whatever happens to this process. */
 
+import { backOffMs } from '@perennial/domain/time/back-off';
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { inSpan, workflowIdAttribute } from '@perennial/service-kit/tracing';
 import type { StartOutbox, StartRow } from '@perennial/store/ports';
-import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type RelayDeps = {
   starts: StartOutbox;
@@ -47,7 +47,12 @@ export const relayOnce = async (
           'failed to start the workflow',
         );
         if (!isTransient(e))
-          await starts.failed(row.id, error, now() + backOffMs(row.attempts, { firstMs: 500, maxMs: 60_000 }), park);
+          await starts.failed(
+            row.id,
+            error,
+            now() + backOffMs(row.attempts, { firstMs: 500, maxMs: 60_000 }),
+            park,
+          );
       }
     });
   };

@@ -19,7 +19,7 @@ import type { DeliveryFailure } from '@perennial/store/delivery/port';
 import type { NotificationQueue } from '@perennial/store/health/repository';
 import type { NoticeRow } from '@perennial/store/notice/port';
 import type { Delivery } from '@perennial/store/ports';
-import { retryPauseMs, fallBackAfterMs, maxBackOffMs, retryPeriodMs } from './back-off.ts';
+import { fallBackAfterMs, maxBackOffMs, retryPauseMs, retryPeriodMs } from './back-off.ts';
 import { type DisableStore, disableWebhook } from './disable-webhook.ts';
 import { type ErasedStore, reportUnsent, withErasuresInWords } from './erased.ts';
 import type { MailRate } from './mail-rate.ts';

@@ -4,11 +4,11 @@ import { openMailbox } from '@perennial/channels/email/imap';
 import { mailboxError } from '@perennial/channels/email/mailbox-error';
 import { withPreset } from '@perennial/domain/channel/kinds/email';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
+import { backOffMs } from '@perennial/domain/time/back-off';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { resume } from './cursor.ts';
 import { retryDeferred } from './deferred.ts';
 import { type DrainDeps, drainMailbox, type Reading, saveCursor } from './drain.ts';
-import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type ListenDeps = DrainDeps & { allow: readonly string[] };
 
@@ -39,7 +39,9 @@ const listen = (deps: ListenDeps, channel: OpenChannel<'imap'>, pace: Pace): Pol
   };
   const fail = async (cause: unknown): Promise<void> => {
     const { message, text, needsAdministrator } = mailboxError(cause, channel.settings);
-    const pause = needsAdministrator ? 300 * pace.retryMs : backOffMs(attempts++, { firstMs: pace.retryMs, maxMs: 60 * pace.retryMs });
+    const pause = needsAdministrator
+      ? 300 * pace.retryMs
+      : backOffMs(attempts++, { firstMs: pace.retryMs, maxMs: 60 * pace.retryMs });
     [retryAt, reportedAt] = [performance.now() + pause - 5, 0];
     retry = setTimeout(poller.wake, pause);
     reading?.mailbox.close();

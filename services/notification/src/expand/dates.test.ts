@@ -2,12 +2,12 @@
 
 import { ticketLetter } from '@perennial/compose/ticket-letter';
 import { day, hour, minute, opening, play, someTerms } from '@perennial/definitions/ticket/testing/play';
+import { formatDeadline, formatInstant } from '@perennial/messages/format/time';
 import { label } from '@perennial/messages/labels';
 import { locales } from '@perennial/messages/translate';
 import { aPolicy, aTicket } from '@perennial/testkit/flow/a-ticket';
 import { aPlan } from '@perennial/testkit/flow/command';
 import { describe, expect, test } from 'vitest';
-import { formatInstant, formatDeadline } from '@perennial/messages/format/time';
 
 const level = (resolutionMs: number, responseMs: number) => ({
   // The first clock is not the first that is due.

@@ -6,6 +6,7 @@ import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { customerRow, personRow, siteRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { checkKinds } from '@perennial/domain/ticket/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { openStore } from '@perennial/features/open-store';
 import { remindOfRegulations } from '@perennial/features/regulation/actions/remind';
 import { sendChangeNotice } from '@perennial/features/reminder/actions/change-notice';
@@ -17,7 +18,6 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { freshDatabase, releaseDatabases } from '@perennial/testkit/stack/fresh';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { sendOnce } from '../dispatch/dispatch.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 const logger = createLogger('test', 'silent');
 const day = 86_400_000;

@@ -19,11 +19,11 @@ import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import { statementOf } from '@perennial/messages/statement';
 import type { Locale } from '@perennial/messages/translate';
 import type { PlatformStore } from '@perennial/store/ports';
+import { registeredName } from '@perennial/store/register/name';
 import { ApplicationFailure } from '@temporalio/activity';
 import { gateApproval } from '../flow/gate-approval.ts';
 import { storedRun } from '../flow/stored-run.ts';
 import type { StepDeps } from './deps.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 export type GateDeps = Pick<StepDeps, 'planOf'> &
   Pick<PlatformStore, 'entitlements'> & {

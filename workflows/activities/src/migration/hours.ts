@@ -12,6 +12,10 @@ export const isWithinHours = (
   timeZone: string,
   { from, to }: { from: string; to: string },
 ): boolean => {
-  const [minute, start, end] = [minutesOf(minuteText(now.getTime(), timeZone).slice(-5)), minutesOf(from), minutesOf(to)];
+  const [minute, start, end] = [
+    minutesOf(minuteText(now.getTime(), timeZone).slice(-5)),
+    minutesOf(from),
+    minutesOf(to),
+  ];
   return start <= end ? minute >= start && minute < end : minute >= start || minute < end;
 };

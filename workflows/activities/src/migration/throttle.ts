@@ -5,13 +5,13 @@ import { lagOf } from '@perennial/connectors/database/probe/lag';
 import type { ReadPace } from '@perennial/connectors/database/profile/read-paced';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { Limits } from '@perennial/domain/migration/run/rules';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg, type Text } from '@perennial/messages/message';
 import type { StepDeps } from './deps.ts';
 import type { Heartbeat } from './heartbeat.ts';
 import { isWithinHours } from './hours.ts';
 import type { OpenRun } from './run-context.ts';
 import { sleep } from './sleep.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Throttle = Plan['throttle'];
 

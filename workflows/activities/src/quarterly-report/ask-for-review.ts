@@ -4,11 +4,11 @@ import { pendingApproval } from '@perennial/domain/approval/pending';
 import { policies } from '@perennial/domain/approval/policies';
 import { reviewGate } from '@perennial/domain/quarterly-report/review';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { localName } from '@perennial/messages/format/name';
 import { statementOf } from '@perennial/messages/statement';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { ApplicationFailure } from '@temporalio/activity';
 import { type ReportDeps, scopeOf } from './deps.ts';
-import { localName } from '@perennial/messages/format/name';
 
 /** What is signed is the hash of the frozen report. */
 export const askForReview =
@@ -34,7 +34,11 @@ export const askForReview =
       gate: reviewGate(period),
       title: `${title}, ${period}`.slice(0, 200),
       statement: statementOf((t, locale) =>
-        t('quarterlyReport', { title: localName({ name: title, nameZh: titleZh }, locale), period, hash: short }),
+        t('quarterlyReport', {
+          title: localName({ name: title, nameZh: titleZh }, locale),
+          period,
+          hash: short,
+        }),
       ),
       summary: quarterSummary(report, await quarterlyReports.titles(scopeOf(tenant), report)),
       record: { type: 'quarterly-report', id: `${contract}.${period}`, version: review.attempt, hash },

@@ -8,14 +8,14 @@ import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { oneLine } from '@perennial/domain/text/rules';
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
+import { formatInstant } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { statementOf } from '@perennial/messages/statement';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { SiteDeps } from './deps.ts';
-import { formatInstant } from '@perennial/messages/format/time';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** The statement lists the loss itself, because the owner may not read an upgrade that involves other customers. */
 export const draftLossApproval =

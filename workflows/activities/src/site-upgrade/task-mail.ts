@@ -4,11 +4,11 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { performerRoles, rolesFor, taskPage } from '@perennial/domain/upgrade/manual/rules';
 import type { SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { planOfSite } from '@perennial/features/upgrade/tasks/view';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { notify } from '@perennial/store/delivery/notify';
 import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
 import type { SiteDeps } from './deps.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** Notifies the people of a manual step's role. Escalations also go to the leads, the author and the author's manager. */
 export const taskMail = async (

@@ -7,8 +7,8 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
 import { fixContent, fixStatement } from '@perennial/domain/ticket/fix-approval';
 import type { RegisterRepository } from '@perennial/store/ports';
-import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { registeredName } from '@perennial/store/register/name';
+import { approvalWorkflowId } from '@perennial/temporal/ids';
 
 export type DraftDeps = { registers: Pick<RegisterRepository, 'get'> };
 

@@ -8,13 +8,13 @@ import { plannedDowntimeMs } from '@perennial/domain/upgrade/site/downtime/rules
 import { asRehearsed } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { costOfWork } from '@perennial/features/entitlement/queries/cost-of-work';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { everyItem } from '@perennial/store/every-item';
 import { ApplicationFailure } from '@temporalio/activity';
 import { storedRun } from '../flow/stored-run.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { scopeOf } from './open-upgrade.ts';
 import { siteLists } from './site-lists.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** Reads what the summary of an upgrade's approval states. */
 export const upgradeFacts = async (

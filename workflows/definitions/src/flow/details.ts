@@ -4,9 +4,9 @@ import { type Display, localTime, translator } from '@perennial/domain/flow/disp
 import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import type { GateApproval, PhaseClock } from '@perennial/domain/flow/rules';
 import { markdownText, summaryLine } from '@perennial/domain/text/rules';
+import { formatDuration } from '@perennial/messages/format/duration';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { deadlineName } from './deadline-name.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
 
 /** A row without a value is left out. `alert` shows the value in bold. */
 export type Row = readonly [name: string, value: string | false | undefined, alert?: boolean];

@@ -3,8 +3,8 @@ import { joined, paragraphs, section, versioned } from '@perennial/cli-kit/outpu
 import { facts, type Heading, heading, type Row, table } from '@perennial/cli-kit/output/table';
 import type { Calendar, CalendarDetail, CalendarResult, HolidayResult } from '@perennial/client/client';
 import { weekdays } from '@perennial/domain/calendar/rules';
-import { startedRunText } from '../run/render.ts';
 import { weekdayName } from '@perennial/messages/format/time';
+import { startedRunText } from '../run/render.ts';
 
 export type ImportResult = CalendarResult & Partial<HolidayResult>;
 

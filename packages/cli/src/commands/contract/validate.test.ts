@@ -43,9 +43,7 @@ test('a sound file says what it holds, in tables that fit the page', async () =>
     /^P1 +platform-vendor +supplier +2 working days, end of day +cn-office +core-modules$/m,
   );
   expect(out).toMatch(/^core-modules +2026-01-01 +2026-06-30 +inventory, production +all$/m);
-  expect(out).toMatch(
-    /^customization +Customization and interfaces +40 hours \/ quarter +bill +¥800\.00$/m,
-  );
+  expect(out).toMatch(/^customization +Customization and interfaces +40 hours \/ quarter +bill +¥800\.00$/m);
   expect(out).toMatch(/^Credit caps +¥10,000\.00 \/ month, ¥60,000\.00 \/ year$/m);
   expect(out).toMatch(/^p2-workaround +P2, workaround +¥2,000\.00/m);
   expect(out).toMatch(/^inventory +li-wei +王芳/m);

@@ -4,8 +4,8 @@ import { t } from '@perennial/cli-kit/language';
 import { checkOptions } from '@perennial/cli-kit/options/check';
 import { standardHead } from '@perennial/domain/contract/standard';
 import { newCustomer } from '@perennial/domain/register/new-customer';
-import { registerOf } from './rows.ts';
 import { dateAt } from '@perennial/domain/time/dates';
+import { registerOf } from './rows.ts';
 
 const conflict = (message: string): CliFailure =>
   new CliFailure(exitCode.conflict, [message, t('register.nothingChanged')]);

@@ -1,8 +1,8 @@
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { printExample } from '@perennial/cli-kit/files/example';
 import type { RegisterName } from '@perennial/domain/register/schema';
-import { registerArgument } from './names.ts';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
+import { registerArgument } from './names.ts';
 
 type Template = Record<string, string | number | boolean | string[]>;
 

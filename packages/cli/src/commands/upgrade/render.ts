@@ -22,8 +22,8 @@ import type {
   UpgradeDetail,
   UpgradeReport,
   UpgradeWarnings,
+  WriterHold,
 } from '@perennial/client/client';
-import { type WriterHold } from '@perennial/client/client';
 import { oneLine, withoutControls } from '@perennial/domain/text/rules';
 import { isRollingBack, siteLabel } from '@perennial/domain/upgrade/site/rules';
 import { holdText } from '@perennial/domain/upgrade/writer-hold/text';

@@ -5,6 +5,7 @@
 
 import { setMaxListeners } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
+import { backOffMs } from '@perennial/domain/time/back-off';
 import { planOf, refusalOfTask } from '@perennial/domain/upgrade/agent/authorize';
 import { answerFor } from '@perennial/domain/upgrade/agent/compatibility';
 import { refusalOfNames } from '@perennial/domain/upgrade/agent/covered';
@@ -23,7 +24,6 @@ import { surveyAtAgent } from '../survey/at-agent.ts';
 import { runTool } from '../tools/run.ts';
 import { type ExchangeOptions, exchange, type MessageBody, ReplyRefused } from './exchange.ts';
 import { type AgentSite, answerProbe, databaseUrlsOf } from './probe.ts';
-import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type AgentOptions = ExchangeOptions &
   LinkOptions & {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { changeDashboard, createDashboard } from '@perennial/features/bi/actions/dashboards';
 import { saveReport } from '@perennial/features/bi/actions/deliver';
 import { queryMetrics } from '@perennial/features/bi/actions/query';
@@ -13,7 +14,6 @@ import { parse } from 'yaml';
 import { rootOf } from '../../here.ts';
 import { type DemoErp, demoErp, erpSites, stopDemoErp } from '../erp.ts';
 import { type Past, withPast, type YearSeed } from './past.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 const reason = 'the demo of dashboards';
 const secretOf = (site: string): string => `${site.toUpperCase().replaceAll('-', '_')}_ERP`;

@@ -1,3 +1,4 @@
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { z } from 'zod';
 import { policyIds } from '../../approval/rules.ts';
 import { timeZone } from '../../calendar/time-zone.ts';
@@ -19,7 +20,6 @@ import { paymentScheduleFile, taxFile } from '../payment/schema.ts';
 import { phaseFile } from '../phase/schema.ts';
 import { instalmentPeriods, serviceTerms } from '../rules.ts';
 import { servicesFile } from '../service/schema.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const title = z.string().trim().min(1).max(200);
 

@@ -2,9 +2,9 @@ import { type Message, msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
 import { duplicateFaults } from '../../input/pairs.ts';
 import { itemsOf, memberOf, type Salvaged, salvage } from '../../input/salvage.ts';
+import { addDays } from '../../time/dates.ts';
 import { levelFaults } from '../level/check.ts';
 import { phaseFile, tiers } from './schema.ts';
-import { addDays } from '../../time/dates.ts';
 
 const fields = phaseFile.partial();
 type ReadPhase = Salvaged<ReturnType<typeof fields.parse>>['fields'];

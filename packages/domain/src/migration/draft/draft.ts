@@ -1,5 +1,6 @@
 /** A plan proposed from two schemas, for its author to finish. */
 
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { standaloneSequences } from '../check/accounting.ts';
 import { isComputedOnBothSides, reverseFindings } from '../check/back.ts';
 import { isComputed } from '../check/find.ts';
@@ -25,7 +26,6 @@ import { planName } from './plan-name.ts';
 import { renderDraft } from './render.ts';
 import { sheetNotes } from './sheets.ts';
 import { type DraftTable, draftTable, guesses } from './table.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export type Draft = {
   /** With every column written out. `tables` is empty where nothing fits: then the text is no plan yet. */

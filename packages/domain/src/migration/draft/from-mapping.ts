@@ -1,6 +1,7 @@
 /** Drafts a customer's plan from a reusable mapping. The plan contains all of it, so signatures cover the mapping too. */
 
 import { createHash } from 'node:crypto';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
 import { type Document, isMap, isPair, isScalar, parseDocument, visit } from 'yaml';
 import { z } from 'zod';
@@ -23,7 +24,6 @@ import { draftExistingRows } from './existing-rows.ts';
 import { cutoverGates, type DraftOptions, forTarget, frameOf, loadGates } from './frame.ts';
 import { sheetNotes } from './sheets.ts';
 import { unmappedExclusions } from './unmapped.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** `text`: a plan in YAML or JSON that may leave out everything except its tables. */
 export type MappingFile = { text: string; parameters?: Readonly<Record<string, string>> };

@@ -1,7 +1,8 @@
 /** Splits a DDL script into statements and reads the names in them. */
+
+import { isBlank, lexSql, postgresName } from '../../sql/lexer.ts';
 import { tableName } from '../schema-info/table-name.ts';
 import { sqlName, sqlText } from './names.ts';
-import { isBlank, lexSql, postgresName } from '../../sql/lexer.ts';
 
 /** Without their semicolons and the comments before them. */
 export const statementsOf = (script = ''): string[] => {
@@ -104,10 +105,7 @@ export const redirected = (statement: string, to: (schema: string) => string | u
     const isColumn = /^(column|by)$/i.test(previous) && tokens[i + 3] !== '.';
     if (token.startsWith("'") && isRelation)
       out[i] = sqlText(redirected(token.slice(1, -1).replaceAll("''", "'"), to));
-    else if (
-      (tokens[i + 1] === '.' && previous !== '.' && !isColumn) ||
-      /^schema$/i.test(previous)
-    ) {
+    else if ((tokens[i + 1] === '.' && previous !== '.' && !isColumn) || /^schema$/i.test(previous)) {
       const schema = to(postgresName(token));
       if (schema === '' && tokens[i + 1] === '.') out.fill('', i, i + 2);
       else if (schema) out[i] = sqlName(schema);

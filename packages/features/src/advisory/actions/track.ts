@@ -3,6 +3,7 @@
 import { textHash } from '@perennial/domain/hash/text';
 import type { Site } from '@perennial/domain/register/schema';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import { dateAt } from '@perennial/domain/time/dates';
 import type { UseCaseDeps } from '../../deps.ts';
 import {
   attempt,
@@ -16,7 +17,6 @@ import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
 import type { PatchStatus } from '../records.ts';
 import { isNamed, nextExposures, type Vulnerability } from '../rules/exposure.ts';
 import { type Assessment, assess, releasesAt } from './assess.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 const trackTicket = async (
   deps: UseCaseDeps,

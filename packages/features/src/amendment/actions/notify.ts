@@ -1,6 +1,7 @@
 import { contractName } from '@perennial/compose/contract-title';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import { timeText } from '@perennial/messages/format/time';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/delivery/port';
 import { ownersOf, staffOrLeads } from '@perennial/store/delivery/recipients';
@@ -10,7 +11,6 @@ import { amendmentMessages } from '../messages.ts';
 import { type Applied, appliedAmendment } from '../queries/amendment.ts';
 import { requestAcknowledgement } from './request.ts';
 import { withdrawNeedless } from './withdraw.ts';
-import { timeText } from '@perennial/messages/format/time';
 
 type Deps = Pick<JobDeps, 'store' | 'client' | 'wake' | 'now' | 'consoleUrl'>;
 

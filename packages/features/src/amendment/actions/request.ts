@@ -3,6 +3,7 @@ import { policies } from '@perennial/domain/approval/policies';
 import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
+import { timeText } from '@perennial/messages/format/time';
 import type { Locale } from '@perennial/messages/translate';
 import { hashOf } from '@perennial/store/core/hash';
 import { amendmentParts } from '../../concession/actions/amendment-texts.ts';
@@ -10,7 +11,6 @@ import type { UseCaseDeps } from '../../deps.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
 import { amendmentMessages } from '../messages.ts';
 import type { Applied } from '../queries/amendment.ts';
-import { timeText } from '@perennial/messages/format/time';
 
 const partsOf = (amendment: Applied, locale: Locale): SummaryParts => {
   const { contract, effectiveFrom } = amendment;

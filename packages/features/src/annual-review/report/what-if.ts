@@ -3,11 +3,11 @@
 import { ticketFigureText, withCoverage } from '@perennial/compose/coverage';
 import type { Coverage } from '@perennial/domain/coverage/rules';
 import { percentText } from '@perennial/domain/metrics/percent';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { amountText } from '@perennial/messages/format/money';
 import { labelOrId } from '@perennial/messages/labels';
 import type { Locale } from '@perennial/messages/translate';
 import { annualMessages } from '../messages.ts';
-import { amountText } from '@perennial/messages/format/money';
-import { formatDuration } from '@perennial/messages/format/duration';
 
 type Line = {
   target: { ms?: number | undefined; workingDays?: number | undefined };

@@ -4,9 +4,9 @@ import { isClosed, reviewOf, waitsFor } from '@perennial/domain/approval/quorum/
 import type { ApprovalRecord, Signed } from '@perennial/domain/approval/rules';
 import type { AccountChange } from '@perennial/domain/people/account-change';
 import { rolesOf, type Scope } from '@perennial/domain/scope/rules';
-import { type ViewOf } from '@perennial/service-kit/response';
+import type { ViewOf } from '@perennial/service-kit/response';
 import type { Urls } from '../../api-deps.ts';
-import { type approvalSchema } from './responses.ts';
+import type { approvalSchema } from './responses.ts';
 
 const changesBefore = ({ by, onBehalfOf, at }: Signed, all: readonly AccountChange[]) => {
   const own = all.filter((change) => change.at <= at && [by.id, onBehalfOf?.id].includes(change.person));

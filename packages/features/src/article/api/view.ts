@@ -10,7 +10,7 @@ import type { z } from 'zod';
 import type { IntakeDeps } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
 import { findingsOf } from './findings.ts';
-import { articleSchema, type summarySchema } from './responses.ts';
+import type { articleSchema, summarySchema } from './responses.ts';
 
 export const tag = 'Knowledge base';
 

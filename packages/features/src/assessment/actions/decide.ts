@@ -3,13 +3,13 @@
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
 import type { UseCaseDeps } from '../../deps.ts';
 import { assessmentMessages } from '../messages.ts';
 import type { DecisionRequest } from '../model.ts';
 import { type Assessment, decisionOn } from '../rules.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
 

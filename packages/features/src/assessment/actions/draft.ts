@@ -8,13 +8,13 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { msg } from '@perennial/messages/message';
 import type { Draw } from '@perennial/store/entitlement/draws';
+import { registeredName } from '@perennial/store/register/name';
 import type { UseCaseDeps } from '../../deps.ts';
 import { findPerson } from '../../people/actions/name-of.ts';
 import type { AssessmentChange, AssessmentOrder } from '../model.ts';
 import { assessmentText } from '../rules/report.ts';
 import { type Assessment, topicsOf } from '../rules.ts';
 import { siteFiguresOf } from './figures.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
 

@@ -1,12 +1,12 @@
 import { oneLine } from '@perennial/domain/text/rules';
+import { dateAt } from '@perennial/domain/time/dates';
+import { amountText } from '@perennial/messages/format/money';
 import type { Locale } from '@perennial/messages/translate';
 import type { Block, Cell, Letterhead, PrintedDocument, Rich } from '@perennial/report-layout/page/model';
 import { emptyText, linesOr, summaryOf } from '@perennial/report-layout/page/sections';
 import { type SignedItem, signaturesSection } from '@perennial/report-layout/page/signatures';
 import { assessmentMessages, figureText } from '../messages.ts';
 import { type Assessment, type Finding, figuresOf, paybackMonths, siteFigures, totalsOf } from '../rules.ts';
-import { dateAt } from '@perennial/domain/time/dates';
-import { amountText } from '@perennial/messages/format/money';
 
 const tones = { good: 'good', fair: 'open', poor: 'bad', low: 'good', medium: 'open', high: 'bad' } as const;
 

@@ -5,6 +5,7 @@ import type { QueryBatch, RunQueries } from '@perennial/domain/probe/batch';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import { productsOf } from '../../product/queries/of-site.ts';
 import { mappingOf } from '../../product/rules/defaults.ts';
@@ -28,7 +29,6 @@ import {
   type Results,
   type View,
 } from '../rules.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 export type QueryDeps = { store: Store; now: () => number; runQueries: RunQueries };
 

@@ -1,5 +1,6 @@
 /** A dashboard's report on paper. */
 
+import { minuteText } from '@perennial/messages/format/time';
 import type { Locale } from '@perennial/messages/translate';
 import type { Block, Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
 import { caveat, failure, summaryOf } from '@perennial/report-layout/page/sections';
@@ -14,7 +15,6 @@ import {
   valueText,
 } from '../messages.ts';
 import { biLimits, type Chart, type DashboardReport, type Figure, meetsTarget, metricOf } from '../rules.ts';
-import { minuteText } from '@perennial/messages/format/time';
 
 const barsShown = 24;
 
@@ -88,10 +88,7 @@ export const factsOf = (
     [t('site'), siteName],
     [t('period'), `${from} – ${to}`],
     [t('filters'), filtersText(t, filters) || '–'],
-    [
-      t('takenAt'),
-      `${minuteText(at, timeZone)} ${timeZone}`,
-    ],
+    [t('takenAt'), `${minuteText(at, timeZone)} ${timeZone}`],
     [t('mapping'), mapping ? `${mapping.id} v${mapping.version} · ${mapping.currency}` : '–'],
   ];
 };

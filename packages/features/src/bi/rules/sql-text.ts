@@ -2,9 +2,10 @@
  * Finds the named parameters in a mapping's SQL, and names what makes it more than one query. This only gives better
  * errors: the database role and the read-only transaction prevent writes.
  */
+
+import { isBlank, type Lexeme, lexSql } from '@perennial/domain/sql/lexer';
 import { type Message, msg } from '@perennial/messages/message';
 import type { Engine } from '../rules.ts';
-import { isBlank, type Lexeme, lexSql } from '@perennial/domain/sql/lexer';
 
 export const sqlParameters = ['from', 'to', 'today', 'time_zone', 'near_expiry_days'] as const;
 
@@ -17,7 +18,8 @@ const tokensOf = (sql: string, engine: Engine): Token[] => {
     const [{ kind, text }, before] = [lexeme, tokens.at(-1)];
     if (before?.text === ':' && /^[A-Za-z_]/.test(text) && kind === 'word')
       tokens.splice(-1, 1, { kind: 'parameter', text: `:${text}` });
-    else if (before && /^(::|\$\d+)$/.test(before.text + text) && before.text.length === 1) before.text += text;
+    else if (before && /^(::|\$\d+)$/.test(before.text + text) && before.text.length === 1)
+      before.text += text;
     // A database reads a no-break or full-width space as part of a name.
     else if (isBlank(lexeme)) tokens.push({ kind: 'blank', text: text.replaceAll(/[^\S\n\t]/g, ' ') });
     else tokens.push({ kind, text });

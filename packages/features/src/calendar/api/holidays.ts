@@ -4,6 +4,7 @@ import type { CalendarFile } from '@perennial/domain/calendar/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { webUrl } from '@perennial/domain/input/web-url';
+import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
@@ -17,7 +18,6 @@ import { findCalendar } from './find.ts';
 import { nextYears } from './holidays/next-years.ts';
 import { readHolidayFile } from './holidays/read.ts';
 import { holidayResultSchema } from './responses.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 const text = z.string().trim().min(1).max(200);
 const query = z

@@ -1,7 +1,7 @@
 import { dayMs } from '@perennial/domain/calendar/dates';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
-import { capacityLimits, type Sample } from '../rules.ts';
 import { dateAt } from '@perennial/domain/time/dates';
+import { capacityLimits, type Sample } from '../rules.ts';
 
 export const dayAt = (timeZone: string, at: number): number => Date.parse(dateAt(timeZone, at)) / dayMs;
 

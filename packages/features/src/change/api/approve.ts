@@ -8,12 +8,12 @@ import { DomainError } from '@perennial/domain/errors';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
+import { registeredName } from '@perennial/store/register/name';
 import type { Routes } from '../../api-deps.ts';
 import { requirePerson } from '../../approval/api/index.ts';
 import { findChange, findOwnChange, tag } from './find.ts';
 import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 export const approveChangeRoute: Routes = (app, { store, wake }) => {
   route(app, {

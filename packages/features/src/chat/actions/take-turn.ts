@@ -6,6 +6,7 @@ import { type ChatInput, type ChatState, chatLimits, type Turn } from '@perennia
 import { DomainError } from '@perennial/domain/errors';
 import { judgeOutage } from '@perennial/domain/inbound/urgency/judge';
 import { chatMessages } from '@perennial/messages/chat';
+import { localName } from '@perennial/messages/format/name';
 import { msg } from '@perennial/messages/message';
 import { hashOf } from '@perennial/store/core/hash';
 import { everyItem } from '@perennial/store/every-item';
@@ -14,7 +15,6 @@ import { act } from './act.ts';
 import { addressOf, type Chat, refOf, scopeOf } from './chat.ts';
 import { loadChat } from './load.ts';
 import { trackUnfinished } from './unfinished.ts';
-import { localName } from '@perennial/messages/format/name';
 
 const sitesOf = async (
   { store: { registers } }: InboundDeps,

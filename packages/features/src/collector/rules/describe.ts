@@ -6,9 +6,9 @@ import {
   collectorKinds,
   noSession,
 } from '@perennial/domain/collector/rules';
+import { formatDeadline } from '@perennial/messages/format/time';
 import type { Locale } from '@perennial/messages/translate';
 import { collectorMessages } from '../messages.ts';
-import { formatDeadline } from '@perennial/messages/format/time';
 
 const anomalyText = (
   { kind, since, count = 0, session, idleTransactionAt }: Anomaly,

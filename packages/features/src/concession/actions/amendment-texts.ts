@@ -12,15 +12,15 @@ import { noReason } from '@perennial/domain/reason/optional';
 import { dateAt } from '@perennial/domain/time/dates';
 import { concessionMessages } from '@perennial/messages/concession';
 import { contractSummaryMessages } from '@perennial/messages/contract-summary';
+import { amountText } from '@perennial/messages/format/money';
+import { listText } from '@perennial/messages/format/name';
+import { formatInstant, timeText } from '@perennial/messages/format/time';
 import { labelOrId } from '@perennial/messages/labels';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import type { VersionInForce } from '@perennial/store/contract/history';
 import { textsOf } from './texts.ts';
-import { amountText } from '@perennial/messages/format/money';
-import { formatInstant, timeText } from '@perennial/messages/format/time';
-import { listText } from '@perennial/messages/format/name';
 
 export type Breach = { ticket: string; clock: string };
 
@@ -69,7 +69,10 @@ const wordsOf = (amendment: Amendment, locale: Locale, { withDetails = false } =
           next: amountText(earned.next, currency, locale),
         }),
       breaches.length > 0 &&
-        t('breaches', { amount: amountText(credits, oldCurrency, locale), list: listText(withdrawn, locale) }),
+        t('breaches', {
+          amount: amountText(credits, oldCurrency, locale),
+          list: listText(withdrawn, locale),
+        }),
     ],
   };
 };

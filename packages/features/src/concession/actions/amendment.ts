@@ -17,6 +17,7 @@ import { invalidField } from '@perennial/domain/errors';
 import { feeOver } from '@perennial/domain/fee/earned';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt, later } from '@perennial/domain/time/dates';
+import { localName } from '@perennial/messages/format/name';
 import { msg } from '@perennial/messages/message';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import { endOf, startOf } from '@perennial/store/contract/effective';
@@ -28,7 +29,6 @@ import { hooks } from '../../registry/hooks.ts';
 import { targetsOf } from '../../sla/actions/targets.ts';
 import type { Store } from '../../store.ts';
 import { type Amendment, amendmentTexts, type Breach } from './amendment-texts.ts';
-import { localName } from '@perennial/messages/format/name';
 
 export type Proposal = {
   contract: Contract;

@@ -1,12 +1,12 @@
 import { summarize } from '@perennial/domain/approval/summary';
 import type { CreditCommand } from '@perennial/domain/credit/rules';
 import { contractSummaryMessages } from '@perennial/messages/contract-summary';
+import { amountText, signedAmountText } from '@perennial/messages/format/money';
+import { listText } from '@perennial/messages/format/name';
+import { formatInstant, timeText } from '@perennial/messages/format/time';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import type { CreditRecord } from '@perennial/store/ports';
 import { type Describe, textsOf } from './texts.ts';
-import { amountText, signedAmountText } from '@perennial/messages/format/money';
-import { formatInstant, timeText } from '@perennial/messages/format/time';
-import { listText } from '@perennial/messages/format/name';
 
 /** Waiving a credit, or taking its alternative instead of the money. */
 export const creditConcession = (
@@ -16,7 +16,11 @@ export const creditConcession = (
   const { state, amount, dueAt, alternative } = credit;
   const isChoice = command.name === 'choose' && alternative;
   const describe: Describe = (t, locale) => {
-    const facts = { id, amount: signedAmountText(amount, currency, locale), time: formatInstant(dueAt, timeZone) };
+    const facts = {
+      id,
+      amount: signedAmountText(amount, currency, locale),
+      time: formatInstant(dueAt, timeZone),
+    };
     return {
       title: t('creditTitle', { id }),
       lines: [isChoice ? t('choose', { ...facts, note: alternative.note }) : t('waive', facts)],

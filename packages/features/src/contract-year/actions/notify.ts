@@ -4,10 +4,10 @@ import { yearMessages } from '@perennial/messages/contract-year';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/delivery/port';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
+import { registeredName } from '@perennial/store/register/name';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { Notice } from '../rules/advance.ts';
 import type { ContractYear } from '../rules.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 /** An escalation goes to the person that the contract names, else to the owner's manager, else to the leads. */
 export const noticeDeliveries = async (

@@ -2,9 +2,9 @@
 import { dayMs, dayOf } from '@perennial/domain/calendar/dates';
 import { instantOf } from '@perennial/domain/calendar/zone';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
-import { dateAt } from '@perennial/domain/time/dates';
 
 type Dates = Pick<Contract, 'from' | 'to' | 'timeZone'>;
 

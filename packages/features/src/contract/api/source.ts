@@ -3,14 +3,14 @@
 import { checkContract } from '@perennial/domain/contract/check';
 import { standardContract } from '@perennial/domain/contract/standard';
 import { writableFile } from '@perennial/domain/contract/writable';
+import { dateAt } from '@perennial/domain/time/dates';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { draftOf, latestTerms } from '@perennial/store/contract/history';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { findContract } from './find.ts';
-import { dateAt } from '@perennial/domain/time/dates';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export const contractSourceSchema = model('ContractSource', {
   version: z.number().describe('Send it as `basedOn` when you apply the file'),

@@ -2,11 +2,11 @@ import { isCredited } from '@perennial/domain/quarterly-report/evidence';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import { concessionMessages } from '@perennial/messages/concession';
+import { amountText } from '@perennial/messages/format/money';
 import { notify } from '@perennial/store/delivery/notify';
 import { bookkeepers, ownersOf } from '@perennial/store/delivery/recipients';
 import type { CreditRecord } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 export type MailDeps = Pick<UseCaseDeps, 'store' | 'now'> & { consoleUrl: string };
 

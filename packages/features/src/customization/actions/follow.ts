@@ -13,13 +13,13 @@ import type { Locale } from '@perennial/messages/translate';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
 import type { Session } from '@perennial/store/core/transaction';
 import type { Draw } from '@perennial/store/entitlement/draws';
+import { registeredName } from '@perennial/store/register/name';
 import type { UseCaseDeps } from '../../deps.ts';
 import { costOfWork } from '../../entitlement/queries/cost-of-work.ts';
 import { chargeFor, contractToCharge } from '../../statement/actions/price.ts';
 import { customizationMessages } from '../messages.ts';
 import { type Customization, customizationSubject } from '../rules.ts';
 import { acceptanceSummary, estimateSummary, priceLines } from '../summary.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'>;
 
@@ -144,7 +144,14 @@ const followPart = async (
     ].join('\n');
   const summary = async (): Promise<Summary> => {
     const cost = await costOfWork(deps.store, scope, drawOf(record));
-    const facts = { no, title, description, estimate, cost, site: await registeredName(deps.store, scope, 'sites', site) };
+    const facts = {
+      no,
+      title,
+      description,
+      estimate,
+      cost,
+      site: await registeredName(deps.store, scope, 'sites', site),
+    };
     return part === 'estimate' ? estimateSummary(facts) : acceptanceSummary(facts, submitted);
   };
   const draft = async (): Promise<ApprovalDraft> => ({

@@ -6,6 +6,8 @@ import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { chatMessages } from '@perennial/messages/chat';
+import { localName } from '@perennial/messages/format/name';
+import { formatDeadline } from '@perennial/messages/format/time';
 import { label } from '@perennial/messages/labels';
 import { msg } from '@perennial/messages/message';
 import type { Locale } from '@perennial/messages/translate';
@@ -14,8 +16,6 @@ import { receiveInbound } from '../../inbound/actions/receive.ts';
 import { senderOf } from '../../people/actions/sender-of.ts';
 import { placeOf } from '../../ticket/actions/gather-context.ts';
 import { diagnosisMessages } from '../messages.ts';
-import { formatDeadline } from '@perennial/messages/format/time';
-import { localName } from '@perennial/messages/format/name';
 
 type Request = { severity: Severity; text?: string | undefined; locale: Locale; at: number };
 

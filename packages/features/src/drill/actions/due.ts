@@ -2,12 +2,12 @@
 
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { DomainError } from '@perennial/domain/errors';
+import { dateAt } from '@perennial/domain/time/dates';
 import type { BackupPolicy } from '../../backup-policy/records.ts';
 import { drillDueAt } from '../../backup-policy/rules/status.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endFindingTicket, openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
 import { requestDrill } from './request.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 /** Time for the customer to approve the drill, and for the vendor to repeat one that failed. */
 const graceMs = 14 * dayMs;

@@ -1,5 +1,7 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { msOf } from '@perennial/domain/contract/duration/parse';
+import { formatDuration } from '@perennial/messages/format/duration';
+import { formatInstant } from '@perennial/messages/format/time';
 import { layoutMessages } from '@perennial/messages/report-layout';
 import type { Locale } from '@perennial/messages/translate';
 import type { Cell, Letterhead, PrintedDocument, Rich, Tone } from '@perennial/report-layout/page/model';
@@ -9,8 +11,6 @@ import { recoveryTexts } from '../../protection/messages.ts';
 import type { DrillReport } from '../records.ts';
 import { comparisonText } from '../rules/comparison-text.ts';
 import { type Outcome, shownState } from '../rules.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
-import { formatInstant } from '@perennial/messages/format/time';
 
 const tones: Record<Outcome | 'limited', Tone> = {
   passed: 'good',
@@ -29,9 +29,7 @@ export const drillDocument = (
   const { no, siteName, plan, targets, steps, result } = report;
   const t = recoveryTexts(lang);
   const time = (at: number | undefined): string =>
-    at === undefined
-      ? '–'
-      : formatInstant(at, plan.timeZone);
+    at === undefined ? '–' : formatInstant(at, plan.timeZone);
   const duration = (ms: number | undefined): string =>
     ms === undefined ? t('notMeasured') : formatDuration(Math.ceil(ms / 1_000) * 1_000, lang);
   const stateOf = (outcome: keyof typeof tones): Rich => ({

@@ -4,13 +4,13 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { costOf } from '@perennial/domain/recalculation/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { signedAmountText } from '@perennial/messages/format/money';
 import { msg } from '@perennial/messages/message';
 import { recalculationMessages } from '@perennial/messages/recalculation';
 import type { Locale } from '@perennial/messages/translate';
 import { startOf } from '@perennial/store/contract/effective';
 import { requestConcession } from '../../concession/actions/request.ts';
 import type { UseCaseDeps } from '../../deps.ts';
-import { signedAmountText } from '@perennial/messages/format/money';
 
 /** Asks the customer's owner to sign the oldest recalculation that costs them more. The vendor may also let it rest. */
 export const requestRecalculation = async (

@@ -1,8 +1,8 @@
 /** Erases a person page by page. Each page commits with its position, so a crash loses nothing. */
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
+import { backOffMs } from '@perennial/domain/time/back-off';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { ErasureJob, ErasureRepository } from '@perennial/store/erasure/port';
-import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type EraseDeps = {
   store: { erasures: Pick<ErasureRepository, 'pending' | 'page' | 'failed'> };

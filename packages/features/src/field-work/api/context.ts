@@ -1,12 +1,12 @@
 import { invalidField } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { formatDeadline } from '@perennial/messages/format/time';
 import { msg } from '@perennial/messages/message';
 import { nameOf } from '../../people/actions/name-of.ts';
 import type { Store } from '../../store.ts';
 import { fieldWorkMessages } from '../messages.ts';
 import type { StepContext } from '../rules/step.ts';
-import { formatDeadline } from '@perennial/messages/format/time';
 
 /** Customers may know the name of their engineer, but cannot read the register that has it. */
 export const vendorScope = ({ tenant, requestId }: Scope): Scope => ({

@@ -3,6 +3,7 @@
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import { inBothLanguages } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
@@ -13,7 +14,6 @@ import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import type { ActionRequest } from '../model.ts';
 import type { FindingAction, HealthCheck } from '../rules.ts';
 import { monitoringOf } from './evidence.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 /** The mean response time since `from`, over a day at most. */
 const responseSince = async (

@@ -4,6 +4,7 @@ import { noConnection, notSigned } from '@perennial/connectors/gateway/check';
 import { siteVersions } from '@perennial/domain/fleet/versions';
 import { builtInOf, slowQueries } from '@perennial/domain/probe/built-in-queries';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { everyItem } from '@perennial/store/every-item';
 import { collectAt, type ProbingDeps } from '../../capacity/actions/collect.ts';
 import { kindOf } from '../../capacity/rules.ts';
@@ -27,7 +28,6 @@ import {
 import { judgeSlowQueries } from '../rules/slow-queries.ts';
 import type { ChecklistItem, HealthCheck, ItemResult, SiteResult } from '../rules.ts';
 import { monitoringOf } from './evidence.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 /** Missing set-up is reported as a note, which every language can show, in place of the probe's English error. */
 const withSetupNote = (verdict: Verdict): Verdict => {

@@ -5,6 +5,7 @@ import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { prevailing } from '@perennial/domain/contract/sites';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { UseCaseDeps } from '../../deps.ts';
@@ -12,7 +13,6 @@ import { healthCheckMessages } from '../messages.ts';
 import { lastDue } from '../rules/due.ts';
 import type { HealthCheckPlan } from '../rules.ts';
 import { openHealthCheck } from './open.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'logger'>;
 

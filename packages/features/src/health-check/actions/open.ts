@@ -5,11 +5,11 @@ import { invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Draw } from '@perennial/store/entitlement/draws';
+import { registeredName } from '@perennial/store/register/name';
 import { sitesOf } from '../../capacity/actions/collect.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { defaultPlan } from '../rules/checklist.ts';
 import type { HealthCheck } from '../rules.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 const periodDays = { week: 7, month: 30, quarter: 91 };
 

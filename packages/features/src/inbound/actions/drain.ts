@@ -2,10 +2,10 @@
 
 import { DomainError, httpStatus } from '@perennial/domain/errors';
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
+import { backOffMs } from '@perennial/domain/time/back-off';
 import { reportDelayed } from './delayed.ts';
 import type { InboundDeps } from './deps.ts';
 import { processInbound, toTriage } from './process.ts';
-import { backOffMs } from '@perennial/domain/time/back-off';
 
 type Leased = { message: InboundMessage; attempts: number };
 

@@ -5,11 +5,11 @@ import { oneLine } from '@perennial/domain/text/rules';
 import { firstDeadline } from '@perennial/domain/ticket/open';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { openStates } from '@perennial/domain/ticket/rules';
+import { formatDeadline } from '@perennial/messages/format/time';
 import { label, labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import type { Store } from '../../store.ts';
-import { formatDeadline } from '@perennial/messages/format/time';
 
 export type TicketStatus = Pick<TicketRecord, 'no' | 'title' | 'level' | 'state'> & {
   timeZone: string;

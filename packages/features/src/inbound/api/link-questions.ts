@@ -6,6 +6,7 @@ import { impactAnswers, isOpenToRequester, sourceOf } from '@perennial/domain/ti
 import { takesOutageConfirmation } from '@perennial/domain/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Markup } from '@perennial/feature-kit/http/link-page';
+import { localName } from '@perennial/messages/format/name';
 import { contextMessages } from '@perennial/messages/ticket-context';
 import type { Locale } from '@perennial/messages/translate';
 import { html } from 'hono/html';
@@ -15,7 +16,6 @@ import { correctTicket } from '../../ticket/actions/correct.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
 import { choicesOf } from '../../ticket/queries/choices.ts';
 import { isRefusal } from '../actions/deps.ts';
-import { localName } from '@perennial/messages/format/name';
 
 type Field = 'site' | 'module' | 'impact';
 export type Answer = { field: Field; value: string; label: string; body: Correction };

@@ -9,13 +9,13 @@ import { isCustomerRole, vendorOf } from '@perennial/domain/scope/rules';
 import { startOfDay } from '@perennial/domain/time/china';
 import { dateAt } from '@perennial/domain/time/dates';
 import { entryOf, type Work } from '@perennial/feature-kit/record/entry';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import type { RecordRepository } from '@perennial/store/record/repository';
 import type { Reading, WorkQuery } from '../../hooks.ts';
 import { allRecordTypes } from '../../record-types.ts';
 import { hooks } from '../../registry/hooks.ts';
 import { type InboxView, type Ranked, snoozeEnd, urgencyOf } from '../rules.ts';
 import { platformWork } from './platform-work.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export type InboxFilter = {
   view: InboxView;

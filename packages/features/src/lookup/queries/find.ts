@@ -2,6 +2,7 @@ import { may } from '@perennial/domain/access/policy';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { StoredRecord } from '@perennial/domain/record/define';
 import { type Entry, entryOf, inLocale } from '@perennial/feature-kit/record/entry';
+import { localTitle } from '@perennial/messages/format/name';
 import type { Locale } from '@perennial/messages/translate';
 import type { LookupQuery } from '@perennial/store/core/lookup';
 import type { RecordRepository } from '@perennial/store/record/repository';
@@ -11,7 +12,6 @@ import { hooks } from '../../registry/hooks.ts';
 import { lookupMessages } from '../messages.ts';
 import { type PlatformKind, platformEntry } from './platform-entry.ts';
 import { numberedKinds } from './reads.ts';
-import { localTitle } from '@perennial/messages/format/name';
 
 /** The newest matches of each type that has numbers. */
 export const findRecords = async (

@@ -1,8 +1,8 @@
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { backOffMs } from '@perennial/domain/time/back-off';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endIssue, openIssue } from './issue-ticket.ts';
-import { backOffMs } from '@perennial/domain/time/back-off';
 
 const maxBackOffMs = 600_000;
 

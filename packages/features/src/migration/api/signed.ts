@@ -8,11 +8,11 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { RecordRef, Statement, Summary } from '@perennial/domain/signature/rules';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
+import { registeredName } from '@perennial/store/register/name';
 import type { IntakeDeps } from '../../api-deps.ts';
 import { requirePerson } from '../../approval/api/index.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
 import { ruleError } from './find.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 export type ToSign = {
   /** `rows` or `risk`; with the record's hash it names the gate, so that the same thing is asked for once. */

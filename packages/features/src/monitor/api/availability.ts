@@ -8,6 +8,7 @@ import type { Span } from '@perennial/domain/freeze/rules';
 import { registerId } from '@perennial/domain/register/id';
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -17,7 +18,6 @@ import { withIncidents } from '../rules/incidents.ts';
 import { availabilityOf, clip, overlay } from '../rules/intervals.ts';
 import { currentState, maintenanceIn, rangeOf, rangeQuery, siteOf, tag } from './read.ts';
 import { availabilityList, siteAvailabilitySchema, statusSchema } from './responses.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const listQuery = rangeQuery.extend({ customer: registerId.optional() });
 

@@ -6,13 +6,13 @@ import { periodAt } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Span } from '@perennial/domain/freeze/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { appendAudit } from '@perennial/store/audit/append';
 import type { StoreContext } from '@perennial/store/core/context';
 import { creditEntry } from '@perennial/store/credit/audit-entry';
 import { recompute } from '@perennial/store/credit/recompute';
 import type { BreachRow } from '@perennial/store/credit/stored';
 import type { KnownContracts } from '@perennial/store/ticket/known-contracts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 export type JudgedPeriod = {
   tenant: string;

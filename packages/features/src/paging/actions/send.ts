@@ -9,12 +9,12 @@ import { vendorOf } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { TicketStaff } from '@perennial/domain/ticket/staff';
 import { errorText } from '@perennial/messages/coded-error';
+import { localName } from '@perennial/messages/format/name';
 import { type Coded, toField } from '@perennial/messages/message';
 import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
-import { localName } from '@perennial/messages/format/name';
 
 export type PagingDeps = Omit<UseCaseDeps, 'wake'> & {
   senders: Record<Exclude<PageChannel, 'email'>, Channel>;

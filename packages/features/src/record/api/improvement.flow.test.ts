@@ -1,7 +1,7 @@
+import { dateAt } from '@perennial/domain/time/dates';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSigners, type Signers } from '../../testing/signers.ts';
 import { aContract } from '../../testing/tenant.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 let t: Signers;
 beforeAll(async () => {

@@ -3,6 +3,7 @@ import type { FieldFault } from '@perennial/domain/errors';
 import { memberOf } from '@perennial/domain/input/salvage';
 import type { RegisterName } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import type { Store } from '../../store.ts';
 import { rowsIn } from '../rows.ts';
 import type { Callable } from './callable.ts';
@@ -12,7 +13,6 @@ import { columnsOf } from './columns.ts';
 import type { ImportFile } from './import-file.ts';
 import { mergeRow } from './merge.ts';
 import { termOf, vocabularyOf } from './vocabulary.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Stores = Pick<Store, 'registers' | 'contracts' | 'calendars'>;
 

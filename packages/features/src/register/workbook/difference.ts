@@ -6,13 +6,13 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import { feeOver } from '@perennial/domain/fee/earned';
 import { shareOf } from '@perennial/domain/ledger/rules';
 import { addDays, addMonths, earlier } from '@perennial/domain/time/dates';
+import { amountText } from '@perennial/messages/format/money';
 import { msg } from '@perennial/messages/message';
 import type { Difference } from '../records.ts';
 import { answerAt } from './options.ts';
 import type { Row } from './read.ts';
 import { readAmount } from './read-amount.ts';
 import { lenient, type Reading } from './read-term.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 /** `lastDay` is before the contract's `to` if it has ended early. `answered` is from the last import. */
 export type Account = {

@@ -3,6 +3,7 @@
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
 import { fieldChanges } from '@perennial/store/register/changes-of';
 import { dateOrderOf } from '@perennial/tabular/dates';
@@ -20,7 +21,6 @@ import { readAsOf } from './read-as-of.ts';
 import { readContacts } from './read-contacts.ts';
 import { readContracts } from './read-contracts.ts';
 import { resolveNames } from './similar-names.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** One transaction must fit MongoDB's cache and its limit of 60 s. `entries` are contracts and dated payments. */
 const limits = { customers: 1_000, entries: 2_000 };

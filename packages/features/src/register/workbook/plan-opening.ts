@@ -4,11 +4,11 @@ import { currencyOf } from '@perennial/domain/contract/currency';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Opening, OpeningMoney } from '@perennial/domain/opening/rules';
 import { addDays } from '@perennial/domain/time/dates';
+import { amountText } from '@perennial/messages/format/money';
 import { msg } from '@perennial/messages/message';
 import type { ContractOrigin } from '../records.ts';
 import { mergeFields, type Planning } from './planning.ts';
 import type { Row } from './read.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 type Sums = Pick<Opening, 'discount' | 'invoiced'>;
 

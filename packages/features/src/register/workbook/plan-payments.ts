@@ -1,12 +1,12 @@
 /** What a workbook says was paid: an opening position, and ordinary payments where it gives dates. */
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { amountText } from '@perennial/messages/format/money';
 import { msg } from '@perennial/messages/message';
 import type { ContractOrigin, DatedPayment, OpeningSum } from '../records.ts';
 import { isSame, mergeOutcome, pairUp } from './compare.ts';
 import { isCorrection, type Planning } from './planning.ts';
 import type { Paid } from './read-money.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 const mark = '导入 / Imported';
 

@@ -10,6 +10,7 @@ import { yearRangesOf } from '@perennial/domain/contract/years';
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import type { Customer } from '@perennial/domain/register/schema';
 import type { PlanTerms } from '@perennial/domain/service-plan/rules';
+import { amountText } from '@perennial/messages/format/money';
 import { msg } from '@perennial/messages/message';
 import { startOf } from '@perennial/store/contract/effective';
 import { historyOf } from '@perennial/store/contract/history';
@@ -24,7 +25,6 @@ import { isSame } from './compare.ts';
 import { mergeFields, type Planning } from './planning.ts';
 import { clausesFor, type Predecessor } from './predecessor.ts';
 import type { Row } from './read.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 export type Wanted = {
   row: Row;

@@ -2,9 +2,9 @@ import type { ChangeRecord, ChangeState } from '@perennial/domain/change/rules';
 import type { AffectedItem } from '@perennial/domain/distribution/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import { compareVersions } from '@perennial/domain/release/versions';
+import { startOfDay } from '@perennial/domain/time/china';
 import { openItemsOf } from '../../training/rules/affected.ts';
 import { type Regulation, type RegulationTrace, type SiteAdoption, warnDays } from '../rules.ts';
-import { startOfDay } from '@perennial/domain/time/china';
 
 /** As the registers are now. */
 export type RegulationFacts = {
@@ -20,8 +20,7 @@ export type RegulationFacts = {
 };
 
 /** The first moment of the day in China, which has no daylight saving time. */
-export const dueAt = ({ effectiveOn }: Pick<Regulation, 'effectiveOn'>): number =>
-  startOfDay(effectiveOn);
+export const dueAt = ({ effectiveOn }: Pick<Regulation, 'effectiveOn'>): number => startOfDay(effectiveOn);
 
 const adoptionOf = (
   { release, changes }: Regulation,

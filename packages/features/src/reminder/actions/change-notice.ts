@@ -4,11 +4,11 @@ import { calledOffText, changeNoticeText, silenceText } from '@perennial/compose
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { notify } from '@perennial/store/delivery/notify';
 import { accountManagers, changeRecipients, staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
 import type { ReminderDeps } from './deps.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Deps = ReminderDeps & { consoleUrl: string };
 type Writing = { deps: Deps; scope: Scope; notice: ChangeNotice; now: number };

@@ -9,8 +9,8 @@ import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { hashOf } from '@perennial/store/core/hash';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
-import type { ReminderDeps } from './deps.ts';
 import { registeredName } from '@perennial/store/register/name';
+import type { ReminderDeps } from './deps.ts';
 
 /** A reminder that fell due during an outage is still sent for this many days. */
 const catchUpDays = 6;

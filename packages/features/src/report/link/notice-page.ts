@@ -1,10 +1,10 @@
 /** Shows a change notice, and takes its acknowledgement. */
 import { noticeFacts } from '@perennial/compose/change-notice';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { linkMessages } from '@perennial/messages/personal-link';
 import { html } from 'hono/html';
 import type { Holder } from '../../personal-link/holder.ts';
 import type { Visit } from '../../personal-link/route.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export const noticePage = async (
   { c, deps: { store, now }, form, path, formPath, show }: Visit,

@@ -7,10 +7,10 @@ import { canFollow } from '@perennial/domain/contract/sites';
 import { conclusiveValue, isConclusive } from '@perennial/domain/coverage/rules';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import type { EarlierPeriod } from '@perennial/report-layout/quarterly-report/earlier';
 import type { Store } from '../../store.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 const covers = ({ from, to, timeZone }: Contract, period: string): boolean => {
   const range = periodRange(period, timeZone);

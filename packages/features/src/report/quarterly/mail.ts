@@ -6,9 +6,9 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { Recipient } from '@perennial/store/delivery/notify';
 import { ownersOf } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
+import { registeredName } from '@perennial/store/register/name';
 import type { Store } from '../../store.ts';
 import { byEmail } from '../link/url.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 type Deps = Pick<Store, 'quarterlyReports' | 'registers' | 'identity'>;
 type Named = Recipient & { name?: string | undefined };

@@ -11,15 +11,15 @@ import { changesBetween, databasesIn } from '@perennial/domain/upgrade/data/read
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { everyItem } from '@perennial/store/every-item';
+import { registeredName } from '@perennial/store/register/name';
 import { intendedUse } from '../../requirement/queries/intended-use.ts';
 import { vendorResults } from '../../requirement/queries/vendor-results.ts';
 import type { Store } from '../../store.ts';
 import { affectedBy, changedModules, releasesBetween, withoutPrivateTables } from '../rules/impact.ts';
 import { specsFor } from '../rules/tests.ts';
 import type { Place, Protocol } from '../rules.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
-import { registeredName } from '@perennial/store/register/name';
 
 type Planned = { no: string; plan: UpgradePlan; planHash: string; owner: string; now: number };
 

@@ -1,9 +1,9 @@
 import type { ShiftChange } from '@perennial/domain/rota/edit';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { formatDeadline } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
 import { notify } from '@perennial/store/delivery/notify';
 import type { UseCaseDeps } from '../../deps.ts';
-import { formatDeadline } from '@perennial/messages/format/time';
 
 /** Notifies everybody who gains or loses duty of their own periods, except the person who made the change. */
 export const announceShifts = async (

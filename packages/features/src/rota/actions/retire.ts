@@ -1,11 +1,11 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { Rota } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { mailMessages } from '@perennial/messages/mail';
 import { msg } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
 import type { UseCaseDeps } from '../../deps.ts';
-import { dateAt } from '@perennial/domain/time/dates';
 
 /** Escalation steps are in levels, phases and counterparts. */
 const namesRota = (value: unknown, id: string): boolean =>

@@ -2,12 +2,12 @@
 
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { formatDeadline } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { Store } from '../../store.ts';
 import { schedules } from './schedule.ts';
-import { formatDeadline } from '@perennial/messages/format/time';
 
 type Deps = { store: Pick<Store, 'calendars' | 'deliveries' | 'registers'>; now: () => number };
 

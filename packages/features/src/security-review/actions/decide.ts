@@ -8,12 +8,12 @@ import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import type { Wanted } from '@perennial/store/approval/find';
+import { registeredName } from '@perennial/store/register/name';
 import type { UseCaseDeps } from '../../deps.ts';
 import { draftOf } from '../../protection/actions/signature.ts';
 import { openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
 import type { Account, SecurityReview } from '../records.ts';
 import { accountsSummary } from '../summary.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 type Decision = { account: string; decision: NonNullable<Account['decision']> };
 

@@ -5,11 +5,11 @@
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { DomainError, httpStatus } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { backOffMs } from '@perennial/domain/time/back-off';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { RunJob, RunTask } from '@perennial/store/run/port';
 import { keepsUntilOf, type RetargetDeps, retargetTicket } from './retarget-ticket.ts';
 import { targetsOf } from './targets.ts';
-import { backOffMs } from '@perennial/domain/time/back-off';
 
 /** `lanes`: how many tickets are updated concurrently. Default 8. */
 export type RecalculateDeps = RetargetDeps & { logger: Logger; lanes?: number };
@@ -75,7 +75,12 @@ const updateTicket = async (deps: RecalculateDeps, task: RunTask): Promise<boole
       { run: task.run.id, ticket: task.ticket, error, park },
       'failed to recalculate the SLA of the ticket',
     );
-    await store.runs.itemFailed(task.id, error, now() + backOffMs(task.attempts, { firstMs: 500, maxMs: 60_000 }), park);
+    await store.runs.itemFailed(
+      task.id,
+      error,
+      now() + backOffMs(task.attempts, { firstMs: 500, maxMs: 60_000 }),
+      park,
+    );
     return true;
   }
 };

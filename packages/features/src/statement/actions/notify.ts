@@ -1,11 +1,11 @@
 import { lines } from '@perennial/compose/lines';
 import { vendorOf } from '@perennial/domain/scope/rules';
+import { amountText } from '@perennial/messages/format/money';
 import { notify } from '@perennial/store/delivery/notify';
 import { bookkeepers } from '@perennial/store/delivery/recipients';
 import type { JobDeps } from '../../background.ts';
 import { accountMessages } from '../messages.ts';
 import type { Submitted } from '../queries/submitted.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 /** Once for each statement and kind of news, and for each dispute. Its approval has no author who would hear of it. */
 export const notifyVendor = async (

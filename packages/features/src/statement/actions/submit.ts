@@ -4,6 +4,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
+import { signedAmountText } from '@perennial/messages/format/money';
 import { msg } from '@perennial/messages/message';
 import type { Locale } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
@@ -12,7 +13,6 @@ import type { LoadedStatement } from '../model.ts';
 import { type Asked, draftStatement, submissionOf } from '../queries/read.ts';
 import { confirmationOf, loadSubmitted } from '../queries/submitted.ts';
 import { statementSummary } from '../summary.ts';
-import { signedAmountText } from '@perennial/messages/format/money';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & {
   withdraw: (approval: string, replacedBy: string) => Promise<void>;

@@ -1,12 +1,12 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { vendorOf } from '@perennial/domain/scope/rules';
+import { localTitle } from '@perennial/messages/format/name';
 import type { Locale } from '@perennial/messages/translate';
 import type { Store } from '../../store.ts';
 import { accountMessages } from '../messages.ts';
 import { statementSubject } from '../model.ts';
 import { payeeLines } from '../report/lines.ts';
 import { payeeOf } from './payee.ts';
-import { localTitle } from '@perennial/messages/format/name';
 
 export type MailNoteSource = Pick<Store, 'payees' | 'contracts' | 'statements'>;
 

@@ -1,10 +1,10 @@
 import { earlier } from '@perennial/domain/time/dates';
+import { amountText } from '@perennial/messages/format/money';
 import { label } from '@perennial/messages/labels';
 import type { Locale } from '@perennial/messages/translate';
 import { accountMessages } from '../messages.ts';
 import type { LoadedStatement, Payee, Statement, StatementLine } from '../model.ts';
 import { isTransfer } from '../rules/transfer.ts';
-import { amountText } from '@perennial/messages/format/money';
 
 export type AccountRow = Pick<StatementLine, 'date'> &
   Partial<Pick<StatementLine, 'about' | 'link' | 'amount'>> & { item: string; balance: number };

@@ -4,6 +4,7 @@ import { fillReply, knownName } from '@perennial/domain/saved-reply/fill';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { commandBodies } from '@perennial/domain/ticket/schema';
+import { localName } from '@perennial/messages/format/name';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
@@ -17,7 +18,6 @@ import type { Caller } from './posted.ts';
 import { ticketSchema } from './responses.ts';
 import { commandIdOf, requireLive } from './send.ts';
 import { viewAfterCommand } from './view-after-command.ts';
-import { localName } from '@perennial/messages/format/name';
 
 const body = z.strictObject({
   ...commandBodies.answer.shape,

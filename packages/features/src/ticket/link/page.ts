@@ -3,6 +3,7 @@ import { subscriptionToken } from '@perennial/channels/email/trace';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, nextCommands } from '@perennial/domain/ticket/rules';
 import type { Markup } from '@perennial/feature-kit/http/link-page';
+import { formatDeadline } from '@perennial/messages/format/time';
 import { linkMessages } from '@perennial/messages/personal-link';
 import { ringOf } from '@perennial/store/master-key/ring';
 import { html } from 'hono/html';
@@ -10,7 +11,6 @@ import type { Visit } from '../../personal-link/route.ts';
 import { type Entry, ratings } from './conversation.ts';
 import type { TicketHolder } from './holder.ts';
 import { type Action, type FormError, maxText, type Submitted } from './submit.ts';
-import { formatDeadline } from '@perennial/messages/format/time';
 
 /** The result of the last press. */
 type Result = { done?: Action | undefined; error?: FormError; draft?: Submitted };

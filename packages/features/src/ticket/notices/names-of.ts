@@ -6,9 +6,9 @@ import { isObject } from '@perennial/domain/input/is-object';
 import { memberOf } from '@perennial/domain/input/salvage';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { localName } from '@perennial/messages/format/name';
 import type { Locale } from '@perennial/messages/translate';
 import type { Registers } from './recipients.ts';
-import { localName } from '@perennial/messages/format/name';
 
 /** Those who carry out the steps of a plan. */
 const ownersIn = ({ data: { nextSteps } }: TicketEvent): string[] =>

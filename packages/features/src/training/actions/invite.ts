@@ -1,11 +1,11 @@
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
+import { formatInstant } from '@perennial/messages/format/time';
 import { notify } from '@perennial/store/delivery/notify';
 import { trainingMessages } from '../messages.ts';
 import { invitationOf } from '../rules/invitation.ts';
 import type { TrainingSession } from '../rules.ts';
 import type { TrainingDeps } from './deps.ts';
-import { formatInstant } from '@perennial/messages/format/time';
 
 /** Sends the session's current calendar event once: an invitation or update to those in it, a cancellation to the rest. */
 export const sendInvitations = async (

@@ -4,6 +4,7 @@ import { invalidField } from '@perennial/domain/errors';
 import { listPeople } from '@perennial/domain/people/list';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { instantOn } from '@perennial/domain/time/dates';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
 import type { Draw } from '@perennial/store/entitlement/draws';
 import { authorOf } from '../../people/actions/name-of.ts';
@@ -11,7 +12,6 @@ import { chargeFor, contractToCharge, priceOf } from '../../statement/actions/pr
 import type { NewHeldTraining } from '../model.ts';
 import type { HeldTraining } from '../rules.ts';
 import type { TrainingDeps } from './deps.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Deps = Pick<TrainingDeps, 'store' | 'now'>;
 

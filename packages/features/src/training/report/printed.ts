@@ -2,6 +2,8 @@
 
 import type { TrainingRecord } from '@perennial/domain/people/roles';
 import { dayAt } from '@perennial/domain/time/china';
+import { formatInstant } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import type { Locale } from '@perennial/messages/translate';
 import type { Block, Cell, PrintedDocument, Tone } from '@perennial/report-layout/page/model';
 import { type SignedItem, signaturesSection } from '@perennial/report-layout/page/signatures';
@@ -12,8 +14,6 @@ import {
   stateOf,
 } from '../../document/rules.ts';
 import { type Translate, trainingMessages } from '../messages.ts';
-import { formatInstant } from '@perennial/messages/format/time';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const time = (at: number): string => formatInstant(at, defaultTimeZone);
 

@@ -3,10 +3,10 @@
 import { type KfFailure, kfNicknames, readKfPage } from '@perennial/channels/wecom/kf-messages';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
+import { backOffMs } from '@perennial/domain/time/back-off';
 import { errorText } from '@perennial/messages/coded-error';
 import type { KfSync } from '@perennial/store/wecom/row';
 import { contentOf, type KfDeps, recallDraft } from './kf-drafts.ts';
-import { backOffMs } from '@perennial/domain/time/back-off';
 
 export type KfSyncDeps = KfDeps & { holder: string };
 

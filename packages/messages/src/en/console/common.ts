@@ -135,7 +135,6 @@ export const common = {
   'shell.notifications': 'Notifications',
   'shell.signOut': 'Sign out',
 
-
   'rollback.causedBy': 'Caused by',
   'rollback.byVendor': 'Vendor (uses no entitlement)',
   'rollback.byCustomer': 'Customer (uses the entitlement)',

@@ -20,5 +20,4 @@ export const run = {
   'severity.error': 'Error',
   'severity.warning': 'Warning',
   'severity.info': 'Info',
-
 } as const;

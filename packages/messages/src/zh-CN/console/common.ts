@@ -138,7 +138,6 @@ export const common = {
   'shell.notifications': '通知方式',
   'shell.signOut': '退出登录',
 
-
   'rollback.causedBy': '回退责任方',
   'rollback.byVendor': '服务商（不占用服务额度）',
   'rollback.byCustomer': '客户（占用服务额度）',

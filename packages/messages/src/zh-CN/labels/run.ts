@@ -23,5 +23,4 @@ export const run = {
   'severity.error': '错误',
   'severity.warning': '警告',
   'severity.info': '提示',
-
 } satisfies Translation<typeof en>;

@@ -1,7 +1,17 @@
 /** The typed client of intake and notification, authenticated by the session cookie. */
-import { ApiError, type Client, createClient, type IfMatch, type Input, type Path, type Result, type Query, type RequestOptions } from '@perennial/client/client';
+import {
+  ApiError,
+  type Client,
+  createClient,
+  type IfMatch,
+  type Input,
+  type Path,
+  type Query,
+  type RequestOptions,
+  type Result,
+} from '@perennial/client/client';
 import { languageHeader } from '../i18n/lang.ts';
-import { type Position } from './paging.ts';
+import type { Position } from './paging.ts';
 
 /** The services' errors name sites by their ids. */
 const withNamesInProblem = async (response: Response): Promise<Response> => {

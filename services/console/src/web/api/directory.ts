@@ -1,11 +1,11 @@
 /** Names of customers, sites, modules, people, groups, contracts and products, for ids that records carry. */
 
 import { unknownPlace } from '@perennial/domain/ticket/context/rules';
+import { localName } from '@perennial/messages/format/name';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { useLocale, useT } from '../i18n/hooks.ts';
 import { type Answers, queries } from './reporting.ts';
-import { localName } from '@perennial/messages/format/name';
 
 export type Directory = Answers['tickets']['directory'];
 export type Kind = Exclude<keyof Directory, 'names' | 'colleagues'>;
@@ -73,7 +73,8 @@ export const useNameOf = (): ((kind: Kind, id: string | undefined) => string | u
   const locale = useLocale();
   const unknown = useT()('common.unknownPlace');
   return useMemo(() => {
-    const named = (entries: readonly Entry[]) => new Map(entries.map((one) => [one.id, localName(one, locale)]));
+    const named = (entries: readonly Entry[]) =>
+      new Map(entries.map((one) => [one.id, localName(one, locale)]));
     const names = {
       customers: named(directory.customers),
       sites: named(entriesOf(directory, 'sites')).set(unknownPlace, unknown),

@@ -10,7 +10,9 @@ export const firstPage: Position = { cursor: undefined };
 type Page<Item = unknown> = { items: Item[]; nextCursor?: string | undefined };
 
 /** For short lists, and for those that the browser filters or counts. */
-export const fetchAllPages = async <Item>(fetchPage: (position: Position) => Promise<Page<Item>>): Promise<Item[]> => {
+export const fetchAllPages = async <Item>(
+  fetchPage: (position: Position) => Promise<Page<Item>>,
+): Promise<Item[]> => {
   let page = await fetchPage(firstPage);
   const items = [...page.items];
   while (page.nextCursor !== undefined) {
@@ -36,7 +38,11 @@ export const usePagedList = <P extends Page>({ fetchPage, keepsRows, ...options 
     ...options,
     queryFn: ({ pageParam, signal }) => fetchPage(pageParam, signal),
     initialPageParam: firstPage,
-    getNextPageParam: ({ nextCursor }): Position | undefined => (nextCursor ? { cursor: nextCursor } : undefined),
+    getNextPageParam: ({ nextCursor }): Position | undefined =>
+      nextCursor ? { cursor: nextCursor } : undefined,
     placeholderData: (earlier) => (keepsRows ? earlier : undefined),
-    select: ({ pages }) => ({ items: pages.flatMap(({ items }): P['items'] => items) as P['items'], first: pages[0] }),
+    select: ({ pages }) => ({
+      items: pages.flatMap(({ items }): P['items'] => items) as P['items'],
+      first: pages[0],
+    }),
   });

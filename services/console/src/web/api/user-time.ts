@@ -16,8 +16,7 @@ export const setUserZone = (timeZone: string): void => {
 };
 
 /** An instant as the value of a `datetime-local` input. */
-export const localTimeOf = (at: string | number): string =>
-  minuteText(at, zone).replace(' ', 'T');
+export const localTimeOf = (at: string | number): string => minuteText(at, zone).replace(' ', 'T');
 
 /** The date of an instant, as `2026-01-05`. */
 export const localDateOf = (at: string | number): string => dateText(at, zone);

@@ -5,8 +5,8 @@ import { IconSearch } from '@tabler/icons-react';
 import { type ReactNode, useState } from 'react';
 import { useT } from '../i18n/hooks.ts';
 import { type Column, DataTable } from './data-table.tsx';
-import { usePinyin } from './pinyin.ts';
 import { type ListQuery, ShowMore } from './paged-list.tsx';
+import { usePinyin } from './pinyin.ts';
 
 type Props<T> = {
   query: ListQuery<T>;

@@ -36,10 +36,7 @@ const uploadLocalViews = async (): Promise<void> => {
 
 /** A view starts at the first page, and the order of its parameters does not matter. */
 const normalized = (search: object): Record<string, unknown> =>
-  Object.fromEntries(
-    Object.entries(search)
-      .sort(([a], [b]) => a.localeCompare(b)),
-  );
+  Object.fromEntries(Object.entries(search).sort(([a], [b]) => a.localeCompare(b)));
 
 const hrefOf = ({ path, search }: { path: string; search: object }): string =>
   path + defaultStringifySearch(normalized(search));

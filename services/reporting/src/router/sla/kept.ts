@@ -1,9 +1,9 @@
 import { keptOf } from '@perennial/domain/attainment/kept';
 import { periodRange } from '@perennial/domain/attainment/period';
 import { periodOf } from '@perennial/domain/entitlement/period';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { keptInput } from '../inputs.ts';
 import { procedureFor } from '../trpc.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 /** The first instants of the months in [from, to), and `to`. */
 const monthsOf = ({ from, to }: { from: number; to: number }): number[] => {

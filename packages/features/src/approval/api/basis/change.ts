@@ -1,10 +1,10 @@
 import { may } from '@perennial/domain/access/policy';
 import { fact } from '@perennial/feature-kit/gate/facts';
 import { explain } from '@perennial/messages/explain';
-import { label } from '@perennial/messages/labels';
-import type { Describe } from '../../../gate.ts';
 import { localName } from '@perennial/messages/format/name';
+import { label } from '@perennial/messages/labels';
 import { registeredName } from '@perennial/store/register/name';
+import type { Describe } from '../../../gate.ts';
 
 export const describeChange: Describe = async (store, scope, { subject }) => {
   const change = await store.changes.get(scope, subject.id);
@@ -22,10 +22,7 @@ export const describeChange: Describe = async (store, scope, { subject }) => {
     ...fact(d('change.risk'), label(locale, 'riskClass', risk)),
     ...fact(d('change.kind'), label(locale, 'changeKind', kind)),
     ...fact(d('basis.sites'), sites.join(', ')),
-    ...fact(
-      d('basis.modules'),
-      modules.map((one) => localName(one, locale)).join(', '),
-    ),
+    ...fact(d('basis.modules'), modules.map((one) => localName(one, locale)).join(', ')),
     ...fact(d('change.items'), items.join(', ')),
     ...fact(d('basis.reason'), reason),
     ...fact(d('change.impact'), impact),

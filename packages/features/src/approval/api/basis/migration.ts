@@ -4,10 +4,10 @@ import { label } from '@perennial/messages/labels';
 import { evidenceIn, type Text } from '@perennial/messages/message';
 import { fromField } from '@perennial/messages/plain';
 import { findingIn } from '@perennial/messages/stored/finding';
+import { registeredName } from '@perennial/store/register/name';
 import type { Describe } from '../../../gate.ts';
 import { nameOf } from '../../../people/actions/name-of.ts';
 import { reconciliationFacts } from './reconciliation.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 export const describeMigration: Describe = async (store, scope, { no, subject, gate }) => {
   const run = await store.migrations.get(scope, subject.id);

@@ -9,10 +9,10 @@ import { manualStepMessages } from '@perennial/messages/manual-step';
 import { evidenceIn, type Text } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { everyItem } from '@perennial/store/every-item';
+import { registeredName } from '@perennial/store/register/name';
 import type { Describe } from '../../../gate.ts';
 import { nameOf } from '../../../people/actions/name-of.ts';
 import { acceptedRisks } from '../../../upgrade/api/index.ts';
-import { registeredName } from '@perennial/store/register/name';
 
 export const describeUpgrade: Describe = async (store, scope, { no, subject, record }) => {
   // Its statement lists the whole loss.
@@ -25,7 +25,9 @@ export const describeUpgrade: Describe = async (store, scope, { no, subject, rec
   const warnings = (await store.upgrades.warnings(run)).find((one) => one.planHash === planHash);
   const sites = await everyItem((page) => store.siteUpgrades.list(scope, run.no, page));
   const live = sites.filter(({ wave }) => wave > 0);
-  const names = await Promise.all(live.slice(0, maxLines).map(({ site }) => registeredName(store, scope, 'sites', site)));
+  const names = await Promise.all(
+    live.slice(0, maxLines).map(({ site }) => registeredName(store, scope, 'sites', site)),
+  );
   const rehearsals = await Promise.all(
     sites
       .filter(({ wave }) => wave === 0)

@@ -1,9 +1,9 @@
 /** The events of an iCalendar file as local dates, with recurrences expanded. */
 import { dateOf, dayOf } from '@perennial/domain/calendar/dates';
+import { dateAt } from '@perennial/domain/time/dates';
 import { type Message, msg } from '@perennial/messages/message';
 import { TableError } from '@perennial/tabular/error';
 import ICAL from 'ical.js';
-import { dateAt } from '@perennial/domain/time/dates';
 
 export type CalendarEvent = {
   summary: string;

@@ -5,11 +5,11 @@ import { may } from '@perennial/domain/access/policy';
 import { sessionMs } from '@perennial/domain/people/sign-in';
 import { rolesOf } from '@perennial/domain/scope/rules';
 import { logoUrlOf } from '@perennial/domain/vendor/rules';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { credentialOf } from '@perennial/service-kit/credential';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../../api-deps.ts';
 import { meSchema } from '../responses.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export const meRoute: Routes = (app, { store, now }) => {
   route(app, {

@@ -1,13 +1,13 @@
 /** Whose passkeys a request is about: the account of a session that is signed in with every factor. */
 import { DomainError } from '@perennial/domain/errors';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import type { Cause, KnownSession, PasskeyMail } from '@perennial/store/identity/port';
 import type { Context } from 'hono';
 import { askingSession } from './asker.ts';
 import type { AuthDeps } from './auth-routes.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 export type Owner = { session: KnownSession; cause: Cause };
 export type AccountHolder = {

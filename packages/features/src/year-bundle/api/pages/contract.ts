@@ -12,12 +12,12 @@ import { metrics } from '@perennial/domain/metrics/dictionary';
 import { levels } from '@perennial/domain/ticket/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { yearMessages } from '@perennial/messages/contract-year';
+import { formatDuration } from '@perennial/messages/format/duration';
 import type { Block, Cell, Section } from '@perennial/report-layout/page/model';
 import { tableOr } from '@perennial/report-layout/page/sections';
 import { untrackedSections } from '@perennial/report-layout/quarterly-report/untracked';
 import { annualMessages } from '../../../annual-review/messages.ts';
 import { columnsOf, type Page, type PageFormatter } from './page.ts';
-import { formatDuration } from '@perennial/messages/format/duration';
 
 type SectionOf = (contract: Contract, fmt: PageFormatter) => Section;
 type Policy = LevelTerms['clocks'][number];

@@ -2,6 +2,7 @@ import type { AnnualReview } from '@perennial/client/client';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { annualMessages, annualReviewPages } from '@perennial/features/annual-review/messages';
 import { offeredOptions } from '@perennial/features/annual-review/rules';
+import { minorUnits } from '@perennial/messages/format/money';
 import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
@@ -14,7 +15,6 @@ import { ButtonLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
 import type { Contract } from '../contract/index.ts';
 import { useScenarioFields } from './what-if.tsx';
-import { minorUnits } from '@perennial/messages/format/money';
 
 const changes = ['annual-reviews'];
 

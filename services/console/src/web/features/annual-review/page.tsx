@@ -8,6 +8,7 @@ import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, background } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { queries } from '../../api/reporting.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
@@ -20,7 +21,6 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { contractQuery } from '../contract/index.ts';
 import { NextStep, Submit } from './actions.tsx';
 import { WhatIfForm } from './what-if.tsx';
-import { fetchAllPages } from '../../api/paging.ts';
 
 const route = getRouteApi('/annual-reviews/$id');
 const colors = { good: 'teal', bad: 'red', open: 'gray' };
@@ -36,7 +36,11 @@ const Submitted = ({ year }: { year: string }) => {
   const a = useMessages(annualMessages);
   const { data } = useQuery({
     queryKey: ['annual-reviews', 'of', year],
-    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/annual-reviews', { query: { year, ...page }, signal })) }),
+    queryFn: async ({ signal }) => ({
+      items: await fetchAllPages((page) =>
+        api.get('/v1/annual-reviews', { query: { year, ...page }, signal }),
+      ),
+    }),
   });
   return data?.items.length ? (
     <Alert color="gray" title={s('submitted')}>

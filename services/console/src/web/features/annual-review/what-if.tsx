@@ -3,6 +3,7 @@ import type { WhatIf } from '@perennial/client/client';
 import { levels } from '@perennial/domain/ticket/rules';
 import { annualMessages, annualReviewPages } from '@perennial/features/annual-review/messages';
 import { whatIfRows } from '@perennial/features/annual-review/report/what-if';
+import { localName } from '@perennial/messages/format/name';
 import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import { useState } from 'react';
 import { postForm } from '../../api/client.ts';
@@ -13,7 +14,6 @@ import type { Field } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Rows } from '../../parts/report-table.tsx';
 import type { Contract } from '../contract/index.ts';
-import { localName } from '@perennial/messages/format/name';
 
 const clocks = ['acknowledge', 'triage', 'response', 'workaround', 'resolution'];
 

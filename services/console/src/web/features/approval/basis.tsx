@@ -11,6 +11,7 @@ import { type ComponentType, Suspense } from 'react';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { firstPage } from '../../api/paging.ts';
 import { useExplain } from '../../i18n/explain.ts';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { useNumber } from '../../parts/number.ts';
@@ -30,7 +31,6 @@ import {
   upgradeQuery,
   waveQuery,
 } from '../upgrade/index.ts';
-import { firstPage } from '../../api/paging.ts';
 
 type Props = { approval: ApprovalDetail };
 

@@ -2,8 +2,8 @@
 import type { Approval, Body, Challenge, Passkey } from '@perennial/client/client';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
-import { mayPass, statusOf } from '../../api/reporting.ts';
 import { fetchAllPages } from '../../api/paging.ts';
+import { mayPass, statusOf } from '../../api/reporting.ts';
 
 export type { Approval, Challenge, Passkey };
 

@@ -17,7 +17,7 @@ import { Highlighted } from '../search/index.ts';
 import { ArticleList, Row } from './list.tsx';
 import { Misses } from './misses.tsx';
 import { languageNames } from './properties.ts';
-import { articlesKey, useArticles, type Filter } from './queries.ts';
+import { articlesKey, type Filter, useArticles } from './queries.ts';
 import { type View, views } from './views.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/knowledge');

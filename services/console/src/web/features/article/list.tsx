@@ -6,10 +6,10 @@ import type { ReactNode } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
+import { PagedList } from '../../parts/paged-list.tsx';
 import classes from './article.module.css';
 import { Badges } from './badges.tsx';
-import { useArticles, type Filter, type Summary } from './queries.ts';
-import { PagedList } from '../../parts/paged-list.tsx';
+import { type Filter, type Summary, useArticles } from './queries.ts';
 
 type RowProps = { no: string; title: string; badges?: ReactNode; aside?: ReactNode; children: ReactNode };
 
@@ -65,6 +65,12 @@ const SummaryRow = ({ article }: { article: Summary }) => {
 
 export const ArticleList = ({ filter, empty }: { filter: Filter; empty: ReactNode }) => (
   <PagedList query={useArticles(filter)} empty={empty}>
-    {(articles) => (<div>{articles.map((article) => (<SummaryRow key={article.no} article={article} />))}</div>)}
+    {(articles) => (
+      <div>
+        {articles.map((article) => (
+          <SummaryRow key={article.no} article={article} />
+        ))}
+      </div>
+    )}
   </PagedList>
 );

@@ -16,8 +16,7 @@ export const articlesKey = ['articles'] as const;
 export const useArticles = (filter: Filter) =>
   usePagedList({
     queryKey: [...articlesKey, 'list', filter],
-    fetchPage: (position, signal) =>
-      api.get('/v1/articles', { query: { ...filter, ...position }, signal }),
+    fetchPage: (position, signal) => api.get('/v1/articles', { query: { ...filter, ...position }, signal }),
     keepsRows: true,
   });
 

@@ -2,13 +2,13 @@
 import type { SiteAssessment } from '@perennial/client/client';
 import { assessmentMessages, assessmentPages } from '@perennial/features/assessment/messages';
 import { ratings, risks, type Topic } from '@perennial/features/assessment/rules';
+import { minorUnits } from '@perennial/messages/format/money';
 import { postForm } from '../../api/client.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Codec, Field } from '../../parts/form/fields.ts';
-import { minorUnits } from '@perennial/messages/format/money';
 
 type Props = { of: SiteAssessment };
 

@@ -4,18 +4,18 @@ import { IconReportAnalytics } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { useMoney } from '../../parts/money.ts';
+import { ShowMore } from '../../parts/paged-list.tsx';
 import { Rows, Section } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { StateBadge } from './shared.tsx';
-import { usePagedList } from '../../api/paging.ts';
-import { ShowMore } from '../../parts/paged-list.tsx';
 
 const Open = () => {
   const s = useMessages(assessmentPages);
@@ -107,7 +107,7 @@ export const AssessmentsTab = () => {
           ],
         }))}
       />
-<ShowMore query={query} />
+      <ShowMore query={query} />
     </Section>
   );
 };

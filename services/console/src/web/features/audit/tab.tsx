@@ -2,24 +2,25 @@
 
 import { Alert, Button, Code, Group, Stack, Text, TextInput } from '@mantine/core';
 import type { AuditVerification, Query } from '@perennial/client/client';
+import { todayIn } from '@perennial/messages/format/time';
 import { useMutation } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import type { FormEvent } from 'react';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { instantOf } from '../../api/user-time.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Failed } from '../../parts/state.tsx';
-import { todayIn } from '@perennial/messages/format/time';
-import { usePagedList } from '../../api/paging.ts';
 
 const useAuditEvents = (query: Query<'get', '/v1/audit/events'>) =>
   usePagedList({
     queryKey: ['admin', 'audit', query],
-    fetchPage: (position, signal) => api.get('/v1/audit/events', { query: { ...query, limit: 50, ...position }, signal }),
+    fetchPage: (position, signal) =>
+      api.get('/v1/audit/events', { query: { ...query, limit: 50, ...position }, signal }),
   });
 
 const { useSearch, useNavigate } = getRouteApi('/admin');

@@ -8,6 +8,7 @@ import { useState } from 'react';
 import { api, postForm, reasonHeader } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { isReasonOptional } from '../../api/optional-reasons.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { download } from '../../parts/download.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -21,7 +22,6 @@ import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { EditMapping } from './mapping-form.tsx';
 import { sitesQuery } from './queries.ts';
 import { useSiteField } from './site-field.ts';
-import { fetchAllPages } from '../../api/paging.ts';
 
 /** `id`: of the mapping that gets a new version. */
 const Upload = ({ id }: { id?: string }) => {

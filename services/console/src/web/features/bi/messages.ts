@@ -1,5 +1,5 @@
-import { useLocale } from '../../i18n/hooks.ts';
 import { readableDate } from '@perennial/messages/format/time';
+import { useLocale } from '../../i18n/hooks.ts';
 
 /** Formats `2026-07`, with its year or without. */
 export const useMonth = (): ((month: string, short?: boolean) => string) => {

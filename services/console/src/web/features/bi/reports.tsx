@@ -7,17 +7,17 @@ import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { useInstant } from '../../parts/instant.tsx';
 import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
+import { ShowMore } from '../../parts/paged-list.tsx';
 import { Rows } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { Drill, type Picked } from './drill.tsx';
 import { ChartGrid, tilesOf } from './grid.tsx';
-import { usePagedList } from '../../api/paging.ts';
-import { ShowMore } from '../../parts/paged-list.tsx';
 
 export const Reports = () => {
   const s = useMessages(biPages);
@@ -57,7 +57,7 @@ export const Reports = () => {
           ],
         }))}
       />
-<ShowMore query={query} />
+      <ShowMore query={query} />
     </Stack>
   );
 };

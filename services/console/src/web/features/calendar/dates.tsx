@@ -1,9 +1,9 @@
 /** The dates that an import removes from a calendar and adds to it, and what it ignored. */
 
 import { Alert, List, Stack, Text } from '@mantine/core';
+import { localName } from '@perennial/messages/format/name';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import type { ImportResult } from './queries.ts';
-import { localName } from '@perennial/messages/format/name';
 
 export const ChangedDates = ({
   planned: { removed = [], added = [], ignored = [] },

@@ -1,6 +1,7 @@
 /** The list of business calendars. */
 
 import { Anchor, Button, Group } from '@mantine/core';
+import { localName } from '@perennial/messages/format/name';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
@@ -10,7 +11,6 @@ import { Dialog } from '../../parts/dialog.tsx';
 import { LastImpact } from './impact.tsx';
 import { CalendarImport } from './import.tsx';
 import { calendarsQuery } from './queries.ts';
-import { localName } from '@perennial/messages/format/name';
 
 export const Calendars = () => {
   const t = useT();

@@ -8,6 +8,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { TimeChart } from '../../parts/chart/time-chart.tsx';
 import { Facts } from '../../parts/facts.tsx';
@@ -18,7 +19,6 @@ import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { CheckSetStatus } from '../check-set/index.ts';
 import { AddSample, SeriesSettings } from './forms.tsx';
-import { fetchAllPages } from '../../api/paging.ts';
 
 const { useSearch } = getRouteApi('/prevention');
 

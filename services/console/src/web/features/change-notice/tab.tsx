@@ -5,13 +5,13 @@ import type { ChangeNotice } from '@perennial/client/client';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { useLocalized, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { usePagedList } from '../../api/paging.ts';
 
 const noticesKey = ['change-notices'];
 
@@ -61,9 +61,10 @@ export const Notices = () => {
   const localized = useLocalized();
   const nameOf = useNameOf();
   const query = usePagedList({
- queryKey: [...noticesKey, 'list'],
- fetchPage: (position, signal) => api.get('/v1/change-notices', { query: { limit: 100, ...position }, signal }),
- });
+    queryKey: [...noticesKey, 'list'],
+    fetchPage: (position, signal) =>
+      api.get('/v1/change-notices', { query: { limit: 100, ...position }, signal }),
+  });
   return (
     <DataTable
       query={query}

@@ -8,6 +8,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { useExplain } from '../../i18n/explain.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
@@ -25,7 +26,6 @@ import { ChangeActions } from './actions.tsx';
 import { ChangeStateBadge } from './badges.tsx';
 import { ChangeContent } from './content.tsx';
 import { changeQuery } from './queries.ts';
-import { fetchAllPages } from '../../api/paging.ts';
 
 const Signatures = ({ no, state }: { no: string; state: string }) => {
   const t = useT();

@@ -5,10 +5,10 @@ import type { ContractYear, ServiceDelivery } from '@perennial/client/client';
 import { contractYearPages } from '@perennial/features/contract-year/messages';
 import { relevantServices } from '@perennial/features/contract-year/rules/relevant';
 import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
+import { readableDate, todayIn } from '@perennial/messages/format/time';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import classes from './grid.module.css';
 import { allLooks, lookOf, Mark } from './parts.tsx';
-import { todayIn, readableDate } from '@perennial/messages/format/time';
 
 /** Without `month`, the whole year. */
 export type Selection = { service: ServiceDelivery['service']; month?: number | undefined };
@@ -18,8 +18,7 @@ const maxMarks = 4;
 /** A month that starts within a calendar month is named by its first day. */
 export const useMonthName = (): ((month: { from: string }) => string) => {
   const locale = useLocale();
-  return ({ from }) =>
-    readableDate(from, from.endsWith('-01') ? 'month' : 'day', locale);
+  return ({ from }) => readableDate(from, from.endsWith('-01') ? 'month' : 'day', locale);
 };
 
 type CellProps = { row: ServiceDelivery; month: number; name: string; onOpen: () => void };

@@ -6,11 +6,14 @@ import { contractYearPages } from '@perennial/features/contract-year/messages';
 import { isPending } from '@perennial/features/contract-year/rules';
 import { evidencedServices } from '@perennial/features/contract-year/rules/relevant';
 import { yearMessages } from '@perennial/messages/contract-year';
+import { localTitle } from '@perennial/messages/format/name';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { fetchAllPages } from '../../api/paging.ts';
+import { localDateOf } from '../../api/user-time.ts';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Figures } from '../../parts/figures.tsx';
@@ -21,9 +24,6 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { Details, StartButton, useOwnerName } from './details.tsx';
 import { Legend, type Selection, YearGrid } from './grid.tsx';
 import { lookOf, StateBadge, YearBadge } from './parts.tsx';
-import { localDateOf } from '../../api/user-time.ts';
-import { localTitle } from '@perennial/messages/format/name';
-import { fetchAllPages } from '../../api/paging.ts';
 
 const { useParams, useSearch, useNavigate } = getRouteApi('/contract-years/$id');
 
@@ -73,7 +73,11 @@ const OtherYears = ({ year: { id, contract } }: Pick<Props, 'year'>) => {
   const navigate = useNavigate();
   const { data } = useQuery({
     queryKey: ['contract-years', 'of', contract],
-    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/contract-years', { query: { contract, state: 'all', ...page }, signal })) }),
+    queryFn: async ({ signal }) => ({
+      items: await fetchAllPages((page) =>
+        api.get('/v1/contract-years', { query: { contract, state: 'all', ...page }, signal }),
+      ),
+    }),
   });
   const ids = [...new Set([id, ...(data?.items.map((one) => one.id) ?? [])])].sort();
   return ids.length < 2 ? null : (
@@ -117,11 +121,7 @@ export const YearPage = () => {
       {me.customer === undefined ? <BackLink to="/contract-years">{s('title')}</BackLink> : null}
       <PageTitle
         own
-        title={
-          localTitle(year, locale) ??
-          nameOf('contracts', contract) ??
-          contract
-        }
+        title={localTitle(year, locale) ?? nameOf('contracts', contract) ?? contract}
         actions={
           <>
             <OtherYears year={year} />

@@ -4,11 +4,13 @@ import { Group, Progress, SegmentedControl, Select, Stack, Text } from '@mantine
 import type { ContractYearSummary } from '@perennial/client/client';
 import { contractYearPages } from '@perennial/features/contract-year/messages';
 import { yearMessages } from '@perennial/messages/contract-year';
+import { todayIn } from '@perennial/messages/format/time';
 import { IconCalendarCheck } from '@tabler/icons-react';
 import { getRouteApi, Navigate } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useEntries, useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { Figures } from '../../parts/figures.tsx';
@@ -16,8 +18,6 @@ import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty } from '../../parts/state.tsx';
 import { YearBadge } from './parts.tsx';
-import { todayIn } from '@perennial/messages/format/time';
-import { usePagedList } from '../../api/paging.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/contract-years');
 

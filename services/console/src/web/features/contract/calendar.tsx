@@ -1,12 +1,12 @@
 /** A contract's upcoming key dates. */
 
 import { Text, Timeline } from '@mantine/core';
+import { localName } from '@perennial/messages/format/name';
 import { useQuery } from '@tanstack/react-query';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { entitlementsQuery, useAmount } from '../entitlement/index.ts';
 import { type Obligation, obligationsOf } from './obligations.ts';
 import type { Contract } from './queries.ts';
-import { localName } from '@perennial/messages/format/name';
 
 export const ObligationCalendar = ({ contract, today }: { contract: Contract; today: string }) => {
   const t = useT();

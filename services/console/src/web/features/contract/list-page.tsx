@@ -1,6 +1,8 @@
 /** The list of contracts. */
 
 import { Badge, Stack } from '@mantine/core';
+import { localTitle } from '@perennial/messages/format/name';
+import { todayIn } from '@perennial/messages/format/time';
 import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../api/directory.ts';
@@ -14,8 +16,6 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { PlanButtons } from './plans/buttons.tsx';
 import { PendingTermsNotice } from './plans/enter-terms.tsx';
 import { type Contract, contractsQuery } from './queries.ts';
-import { todayIn } from '@perennial/messages/format/time';
-import { localTitle } from '@perennial/messages/format/name';
 
 const colors = { upcoming: 'blue', current: 'teal', ended: 'gray' };
 

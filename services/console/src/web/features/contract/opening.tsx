@@ -6,6 +6,7 @@ import { openingFacts } from '@perennial/compose/opening';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { deliverableKinds } from '@perennial/domain/opening/rules';
 import { yearMessages } from '@perennial/messages/contract-year';
+import { minorUnits } from '@perennial/messages/format/money';
 import { openingMessages } from '@perennial/messages/opening';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
@@ -19,7 +20,6 @@ import { scaled } from '../../parts/form/codecs.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
 import { Failed } from '../../parts/state.tsx';
-import { minorUnits } from '@perennial/messages/format/money';
 
 const useFields = ({ currency, recordsFrom, isEntered }: OpeningPosition): Field[] => {
   const [t, o, y] = [useT(), useMessages(openingMessages), useMessages(yearMessages)];

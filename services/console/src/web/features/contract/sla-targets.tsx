@@ -4,13 +4,13 @@ import { Badge, Group, Stack, Table, Text, Title } from '@mantine/core';
 import { isEntered } from '@perennial/domain/contract/entered';
 import { levels } from '@perennial/domain/ticket/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { localName } from '@perennial/messages/format/name';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useClockName, useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { LevelBadge } from '../../parts/level-badge.tsx';
 import type { Contract } from './queries.ts';
-import { localName } from '@perennial/messages/format/name';
 
 type Levels = Contract['levels'];
 

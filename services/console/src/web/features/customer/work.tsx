@@ -11,12 +11,12 @@ import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { captionOf, KindIcon } from '../../parts/entry.tsx';
+import { When } from '../../parts/instant.tsx';
 import { PathLink, TextLink } from '../../parts/links.tsx';
 import { Note } from '../../parts/note.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { Rows, useInbox } from '../inbox/index.ts';
-import { When } from '../../parts/instant.tsx';
 
 const kinds = [
   'ticket',

@@ -8,6 +8,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -18,7 +19,6 @@ import { Rows } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { CustomizationState } from './badge.tsx';
-import { fetchAllPages } from '../../api/paging.ts';
 
 const Request = () => {
   const s = useMessages(customizationPages);

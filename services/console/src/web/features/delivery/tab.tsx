@@ -9,13 +9,13 @@ import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { webhooksQuery } from '../webhook/index.ts';
-import { usePagedList } from '../../api/paging.ts';
 
 const deliveryStates = ['queued', 'sent', 'parked', 'held'] as const;
 

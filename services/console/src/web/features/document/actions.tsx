@@ -2,9 +2,12 @@
 import type { ControlledDocument, DocumentRevision } from '@perennial/client/client';
 import { signerRoles } from '@perennial/features/document/rules';
 import { trainingPages } from '@perennial/features/training/messages';
+import { todayIn } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { useQuery } from '@tanstack/react-query';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { localDateOf } from '../../api/user-time.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -14,9 +17,6 @@ import { ButtonLink } from '../../parts/links.tsx';
 import { SignerCheck } from '../../parts/signer-check.tsx';
 import { standingsQuery } from '../../parts/standings.tsx';
 import { useSettingsFields } from './settings.ts';
-import { todayIn } from '@perennial/messages/format/time';
-import { localDateOf } from '../../api/user-time.ts';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Props = { document: ControlledDocument; revision: DocumentRevision };
 type Step = 'submit' | 'recall' | 'discard' | 'withdraw' | 'review' | 'destroy';

@@ -5,13 +5,13 @@ import { trainingMessages, trainingPages } from '@perennial/features/training/me
 import { IconDownload } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Suspense, useState } from 'react';
+import { localDateOf } from '../../api/user-time.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { Causes } from '../../parts/causes.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { Markdown, TextDiff } from '../article/index.ts';
 import { documentQuery, revisionQuery } from './queries.ts';
-import { localDateOf } from '../../api/user-time.ts';
 
 const colors = {
   'draft': 'gray',

@@ -7,13 +7,13 @@ import { IconMapPin } from '@tabler/icons-react';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
+import { PagedList } from '../../parts/paged-list.tsx';
 import { Empty } from '../../parts/state.tsx';
 import { ArrivalDue, VisitState } from './badges.tsx';
-import { usePagedList } from '../../api/paging.ts';
-import { PagedList } from '../../parts/paged-list.tsx';
 
 const route = getRouteApi('/visits');
 
@@ -84,13 +84,22 @@ export const VisitsPage = () => {
           />
         ) : null}
       </Group>
-      <PagedList query={list} empty={<Empty title={f('visit.none')} icon={IconMapPin}>
-          {f('visit.noneHint')}
-        </Empty>}>{(visits) => (<SimpleGrid cols={{ base: 1, md: 2, xl: 3 }} spacing="sm">
-        {visits.map((visit) => (
-          <VisitCard key={visit.id} visit={visit} />
-        ))}
-      </SimpleGrid>)}</PagedList>
+      <PagedList
+        query={list}
+        empty={
+          <Empty title={f('visit.none')} icon={IconMapPin}>
+            {f('visit.noneHint')}
+          </Empty>
+        }
+      >
+        {(visits) => (
+          <SimpleGrid cols={{ base: 1, md: 2, xl: 3 }} spacing="sm">
+            {visits.map((visit) => (
+              <VisitCard key={visit.id} visit={visit} />
+            ))}
+          </SimpleGrid>
+        )}
+      </PagedList>
     </Stack>
   );
 };

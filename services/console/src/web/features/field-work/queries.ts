@@ -2,9 +2,9 @@ import type { Query } from '@perennial/client/client';
 import type { sessionBodies, visitBodies } from '@perennial/features/field-work/model';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
 import { api, background, postForm } from '../../api/client.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { instantOf } from '../../api/user-time.ts';
 import { type Field, type Form, given } from '../../parts/form/fields.ts';
-import { fetchAllPages } from '../../api/paging.ts';
 
 /** Everything here is cached under `ticket`, so that a ticket's live changes refresh its panel. */
 export const changes = ['ticket'];
@@ -12,14 +12,20 @@ export const changes = ['ticket'];
 export const sessionsQuery = (query: Query<'get', '/v1/remote-sessions'>) =>
   queryOptions({
     queryKey: ['ticket', query.ticket, 'remote-sessions', query],
-    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/remote-sessions', { query: { ...query, ...page }, signal, headers: background })) }),
+    queryFn: async ({ signal }) => ({
+      items: await fetchAllPages((page) =>
+        api.get('/v1/remote-sessions', { query: { ...query, ...page }, signal, headers: background }),
+      ),
+    }),
     refetchInterval: 30_000,
   });
 
 export const visitsQuery = (query: Query<'get', '/v1/visits'>) =>
   queryOptions({
     queryKey: ['ticket', query.ticket, 'visits', query],
-    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/visits', { query: { ...query, ...page }, signal })) }),
+    queryFn: async ({ signal }) => ({
+      items: await fetchAllPages((page) => api.get('/v1/visits', { query: { ...query, ...page }, signal })),
+    }),
   });
 
 export const visitQuery = (id: string) =>

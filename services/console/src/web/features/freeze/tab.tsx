@@ -2,6 +2,7 @@
 import { Stack, Text } from '@mantine/core';
 import type { RegisterRow } from '@perennial/domain/register/schema';
 import { deliveryMessages } from '@perennial/messages/delivery';
+import { localName } from '@perennial/messages/format/name';
 import { useQuery } from '@tanstack/react-query';
 import { api, reasonHeader } from '../../api/client.ts';
 import { useLocalized, useMessages } from '../../i18n/hooks.ts';
@@ -12,7 +13,6 @@ import { useInstant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { calendarsQuery } from '../calendar/index.ts';
 import { type Description, RegisterList, useRegisterContext } from '../register/index.ts';
-import { localName } from '@perennial/messages/format/name';
 
 const optional = true;
 const half = true;

@@ -8,6 +8,7 @@ import { api, reasonHeader } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { isReasonOptional } from '../../api/optional-reasons.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -18,7 +19,6 @@ import { Rows, Section } from '../../parts/report-table.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { contractsQuery } from '../contract/index.ts';
 import { useProbeFields } from './probe-fields.ts';
-import { fetchAllPages } from '../../api/paging.ts';
 
 const EditPlan = ({ id, plan }: { id: string; plan: HealthCheckPlan | undefined }) => {
   const s = useMessages(healthCheckPages);

@@ -1,6 +1,7 @@
 import { Stack } from '@mantine/core';
 import { healthCheckMessages, healthCheckPages } from '@perennial/features/health-check/messages';
 import { outcomes, reviewerRoles } from '@perennial/features/health-check/rules';
+import { todayIn } from '@perennial/messages/format/time';
 import { signerMessages } from '@perennial/messages/signers';
 import { IconClipboardCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -8,6 +9,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -15,6 +17,7 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { linesOf, type Values } from '../../parts/form/fields.ts';
 import { useStart } from '../../parts/form/start.ts';
 import { Instant } from '../../parts/instant.tsx';
+import { ShowMore } from '../../parts/paged-list.tsx';
 import { Rows, Section } from '../../parts/report-table.tsx';
 import { SignerCheck } from '../../parts/signer-check.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
@@ -24,9 +27,6 @@ import { prerequisitesField } from '../readiness/index.ts';
 import { rowsQuery } from '../register/index.ts';
 import { CheckState } from './badge.tsx';
 import { Plans } from './plans.tsx';
-import { todayIn } from '@perennial/messages/format/time';
-import { usePagedList } from '../../api/paging.ts';
-import { ShowMore } from '../../parts/paged-list.tsx';
 
 const Run = () => {
   const s = useMessages(healthCheckPages);
@@ -140,7 +140,7 @@ export const HealthChecksTab = () => {
               ],
             }))}
           />
-<ShowMore query={query} />
+          <ShowMore query={query} />
         </Section>
       )}
       <Plans />

@@ -3,12 +3,12 @@ import { inboundMessages } from '@perennial/messages/inbound';
 import { getRouteApi } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import { useMessages } from '../../i18n/hooks.ts';
+import { ShowMore } from '../../parts/paged-list.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import classes from './inbound.module.css';
 import { MessageView } from './message.tsx';
 import { useInboundMessages } from './queries.ts';
 import { MessageRow } from './row.tsx';
-import { ShowMore } from '../../parts/paged-list.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/triage');
 
@@ -36,7 +36,7 @@ const Messages = ({ list }: { list: 'waiting' | 'log' }) => {
             <MessageRow key={message.id} message={message} isCurrent={message.id === chosen} />
           ))}
         </ul>
-<ShowMore query={query} />
+        <ShowMore query={query} />
       </Stack>
       <MessageView key={chosen} id={chosen} />
     </div>

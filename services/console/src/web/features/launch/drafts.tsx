@@ -14,6 +14,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { firstPage } from '../../api/paging.ts';
 import { useLocale, useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf, timeZones } from '../../parts/form/choices.ts';
@@ -29,7 +30,6 @@ import { joining } from './joining.ts';
 import { useRehearsalFields } from './upgrade-editor.tsx';
 import { upgradePlanOf } from './upgrade-plan.ts';
 import { connectionOf, uploadNames, uploadsQuery } from './uploads.tsx';
-import { firstPage } from '../../api/paging.ts';
 
 export type DraftProps = ButtonProps & { replaces: boolean; onDraft: (text: string) => void };
 
@@ -149,7 +149,10 @@ export const DraftUpgrade = ({ replaces, onDraft, ...button }: DraftProps) => {
   const isByHand = ({ earlier: reused, manual }: Values): boolean => !reused && Boolean(manual);
   const releases = useQuery(releasesQuery).data?.items.filter(({ state }) => state === 'released');
   const earlier =
-    useQuery({ queryKey: ['upgrades', 'earlier'], queryFn: () => api.get('/v1/upgrades', { query: firstPage }) }).data?.items ?? [];
+    useQuery({
+      queryKey: ['upgrades', 'earlier'],
+      queryFn: () => api.get('/v1/upgrades', { query: firstPage }),
+    }).data?.items ?? [];
   const products =
     useQuery({ queryKey: ['products'], queryFn: () => api.get('/v1/products') }).data?.items ?? [];
   const hasProductFile = ({ release }: Values): boolean =>

@@ -7,6 +7,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { firstPage } from '../../api/paging.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind, type Json } from '../../parts/form/bind.ts';
 import type { Field } from '../../parts/form/fields.ts';
@@ -17,7 +18,6 @@ import { FileDrop } from './file-drop.tsx';
 import { joining } from './joining.ts';
 import { entriesOf, type WrittenPlan, withoutEntries } from './mapping/tables.ts';
 import { connectionOf, useSending } from './uploads.tsx';
-import { firstPage } from '../../api/paging.ts';
 
 /** Each attempt has its own upload, so that a file that was taken out is not read. */
 const uploadName = (site: string): string =>
@@ -35,7 +35,10 @@ export const FromSheets = ({ onDraft }: { onDraft: (text: string) => void }) => 
   const [t, p, { timeZone }] = [useT(), useMessages(planFormMessages), useMe()];
   const [files, setFiles] = useState<File[]>([]);
   const sending = useSending();
-  const runs = useQuery({ queryKey: ['migrations', 'earlier'], queryFn: () => api.get('/v1/migrations', { query: firstPage }) });
+  const runs = useQuery({
+    queryKey: ['migrations', 'earlier'],
+    queryFn: () => api.get('/v1/migrations', { query: firstPage }),
+  });
   const earlier =
     runs.data?.items.filter(({ terms, outcome }) => terms.loadOnly && outcome !== 'aborted') ?? [];
   const others = (some: readonly File[]): File[] =>

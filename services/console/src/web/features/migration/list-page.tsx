@@ -8,12 +8,12 @@ import { getRouteApi, Link } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
+import { DataTable } from '../../parts/data-table.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { ButtonLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { flowColors } from '../../parts/run-colors.ts';
 import { type Migration, useMigrations } from './queries.ts';
-import { DataTable } from '../../parts/data-table.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/migrations');
 
@@ -62,11 +62,39 @@ export const MigrationsPage = () => {
         how={t('migrationList.emptyHint')}
         minWidth={720}
         columns={[
-          [t('common.number'), ({ no }) => (<Anchor component={Link} to={`/migrations/${no}`} size="sm" fw={600} data-row data-whole>{no}</Anchor>)],
-          [t('common.name'), ({ title }) => (<Text size="sm" lineClamp={1} title={title} miw={160}>{title}</Text>)],
-          [t('common.state'), ({ state, abort }) => (<Badge size="sm" variant="light" color={flowColors[state]} tt="none">{t(abort?.keepsRows ? 'migration.reloaded' : `runState.${state}`)}</Badge>)],
-          [t('common.phase'), ({ outcome, phase }) => (outcome === undefined ? t(`migrationPhase.${phase}`) : '–')],
-          [t('migrationList.tables'), (run) => showsRehearsal(run) ? t('migration.inRehearsal', { text: verified(run) }) : verified(run)],
+          [
+            t('common.number'),
+            ({ no }) => (
+              <Anchor component={Link} to={`/migrations/${no}`} size="sm" fw={600} data-row data-whole>
+                {no}
+              </Anchor>
+            ),
+          ],
+          [
+            t('common.name'),
+            ({ title }) => (
+              <Text size="sm" lineClamp={1} title={title} miw={160}>
+                {title}
+              </Text>
+            ),
+          ],
+          [
+            t('common.state'),
+            ({ state, abort }) => (
+              <Badge size="sm" variant="light" color={flowColors[state]} tt="none">
+                {t(abort?.keepsRows ? 'migration.reloaded' : `runState.${state}`)}
+              </Badge>
+            ),
+          ],
+          [
+            t('common.phase'),
+            ({ outcome, phase }) => (outcome === undefined ? t(`migrationPhase.${phase}`) : '–'),
+          ],
+          [
+            t('migrationList.tables'),
+            (run) =>
+              showsRehearsal(run) ? t('migration.inRehearsal', { text: verified(run) }) : verified(run),
+          ],
           [t('common.customer'), ({ customer }) => nameOf('customers', customer)],
           [t('common.site'), ({ site }) => nameOf('sites', site)],
           [t('common.updated'), ({ updatedAt }) => <Instant at={updatedAt} />],

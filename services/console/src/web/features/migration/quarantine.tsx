@@ -12,15 +12,10 @@ import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
+import { PagedList } from '../../parts/paged-list.tsx';
 import { Empty } from '../../parts/state.tsx';
 import { fixForm, textIn } from './fix-form.ts';
-import {
-  type MigrationProgress,
-  type QuarantinedRow,
-  useHeldRows,
-  useMigrationCommand,
-} from './queries.ts';
-import { PagedList } from '../../parts/paged-list.tsx';
+import { type MigrationProgress, type QuarantinedRow, useHeldRows, useMigrationCommand } from './queries.ts';
 
 const nameOfRow = ({ table, chunk, ordinal }: QuarantinedRow) => ({ table, chunk, ordinal });
 
@@ -166,7 +161,12 @@ export const HeldRows = ({ no, tables }: { no: string; tables: MigrationProgress
           onChange={(value) => choose('held', value)}
         />
       </Group>
-      <PagedList query={query} empty={<Empty title={t('quarantine.empty')}>{t('quarantine.emptyHint')}</Empty>}>{(rows) => rows.map((row) => <HeldRow key={row.id} no={no} row={row} />)}</PagedList>
+      <PagedList
+        query={query}
+        empty={<Empty title={t('quarantine.empty')}>{t('quarantine.emptyHint')}</Empty>}
+      >
+        {(rows) => rows.map((row) => <HeldRow key={row.id} no={no} row={row} />)}
+      </PagedList>
     </Stack>
   );
 };

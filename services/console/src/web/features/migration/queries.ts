@@ -10,8 +10,8 @@ import type { MigrationCommandName } from '@perennial/domain/migration/run/comma
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { useFollowed } from '../../api/follow.ts';
-import { readAgain } from '../../api/refetch.ts';
 import { usePagedList } from '../../api/paging.ts';
+import { readAgain } from '../../api/refetch.ts';
 
 export type { Migration, MigrationDetail, MigrationProgress, QuarantinedRow };
 
@@ -47,7 +47,11 @@ export const useHeldRows = (no: string, query: Query<'get', '/v1/migrations/{no}
   usePagedList({
     queryKey: [...keyOf(no), 'quarantine', query],
     fetchPage: (position, signal) =>
-      api.get('/v1/migrations/{no}/quarantine', { params: { no }, query: { ...query, limit: 25, ...position }, signal }),
+      api.get('/v1/migrations/{no}/quarantine', {
+        params: { no },
+        query: { ...query, limit: 25, ...position },
+        signal,
+      }),
     staleTime: 60_000,
   });
 

@@ -4,6 +4,7 @@ import { monitorPages } from '@perennial/features/monitor/messages';
 import { useQuery } from '@tanstack/react-query';
 import { Fragment } from 'react';
 import { api, reasonHeader } from '../../api/client.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind, type Json } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -11,7 +12,6 @@ import type { Field } from '../../parts/form/fields.ts';
 import { Secret } from '../../parts/secret.tsx';
 import { type InterfaceChoices, monitorFields } from './fields.ts';
 import { monitoringKey } from './queries.ts';
-import { fetchAllPages } from '../../api/paging.ts';
 
 export const asJson = (body: Json): Blob => new Blob([JSON.stringify(body)], { type: 'application/json' });
 

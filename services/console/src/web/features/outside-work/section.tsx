@@ -2,6 +2,7 @@ import { Group, Text, Title } from '@mantine/core';
 import type { Contract } from '@perennial/client/client';
 import { categories, categoryName } from '@perennial/features/outside-work/categories';
 import { outsideWorkMessages } from '@perennial/features/outside-work/messages';
+import { todayIn } from '@perennial/messages/format/time';
 import { useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
@@ -10,7 +11,6 @@ import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
 import { Failed } from '../../parts/state.tsx';
-import { todayIn } from '@perennial/messages/format/time';
 
 export const OutsideWork = ({ contract: { id, from, timeZone } }: { contract: Contract }) => {
   const [o, locale, { can }] = [useMessages(outsideWorkMessages), useLocale(), useMe()];

@@ -1,6 +1,7 @@
 /** The list of people. */
 import { Group, NativeSelect, Stack, Text } from '@mantine/core';
 import type { PersonOverview } from '@perennial/client/client';
+import { listText } from '@perennial/messages/format/name';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
@@ -12,7 +13,6 @@ import { AddPerson } from './add.tsx';
 import { ErasureOverview } from './erasure/overview.tsx';
 import { peopleQuery } from './queries.ts';
 import { StatusBadge } from './status.tsx';
-import { listText } from '@perennial/messages/format/name';
 
 const views = ['all', 'staff', 'customer', 'deactivated'] as const;
 

@@ -2,8 +2,10 @@ import { Anchor, Group, Text } from '@mantine/core';
 import { customerMessages } from '@perennial/features/customer/messages';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { queries } from '../../api/reporting.ts';
 import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
+import { When } from '../../parts/instant.tsx';
 import { PathLink, TextLink } from '../../parts/links.tsx';
 import { Note } from '../../parts/note.tsx';
 import { Section } from '../../parts/section.tsx';
@@ -12,8 +14,6 @@ import { useFieldRequests } from '../field-work/index.ts';
 import { Rows, useInbox } from '../inbox/index.ts';
 import { Incidents, StateBadge, useStatus } from '../monitor/index.ts';
 import { StateBadge as TicketState, TurnBadge, useLiveTickets } from '../ticket/index.ts';
-import { fetchAllPages } from '../../api/paging.ts';
-import { When } from '../../parts/instant.tsx';
 
 export const SystemStatus = () => {
   const s = useMessages(customerMessages);
@@ -63,11 +63,19 @@ const useComing = (): { events: Event[]; error: Error | undefined; isPending: bo
   const status = useStatus();
   const notices = useQuery({
     queryKey: ['change-notices', 'coming'],
-    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/change-notices', { query: { limit: 200, ...page }, signal })) }),
+    queryFn: async ({ signal }) => ({
+      items: await fetchAllPages((page) =>
+        api.get('/v1/change-notices', { query: { limit: 200, ...page }, signal }),
+      ),
+    }),
   });
   const visits = useQuery({
     queryKey: ['visits', 'coming'],
-    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/visits', { query: { state: 'dispatched', ...page }, signal })) }),
+    queryFn: async ({ signal }) => ({
+      items: await fetchAllPages((page) =>
+        api.get('/v1/visits', { query: { state: 'dispatched', ...page }, signal }),
+      ),
+    }),
   });
   const events: Event[] = [];
   for (const { action, dueAt: at, title, kindName, link } of inbox.data?.items ?? [])

@@ -7,6 +7,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
@@ -17,7 +18,6 @@ import { TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty } from '../../parts/state.tsx';
 import { ProblemState, ticketNumbers } from './parts.tsx';
-import { usePagedList } from '../../api/paging.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/problems');
 

@@ -11,7 +11,16 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { Deadline, Heading, route, SitePicker, Status, TicketLink, useRecoveryT, useSecurityT } from './parts.tsx';
+import {
+  Deadline,
+  Heading,
+  route,
+  SitePicker,
+  Status,
+  TicketLink,
+  useRecoveryT,
+  useSecurityT,
+} from './parts.tsx';
 
 const Severity = ({ severity, withdrawn }: Result<'get', '/v1/advisories'>['items'][number]) => {
   const s = useSecurityT();
@@ -121,7 +130,11 @@ const Advisories = ({ site }: { site: string | undefined }) => {
         ) : null}
       </SitePicker>
       <DataTable
-        query={{ ...query, hasNextPage: (query.data?.total ?? 0) > shown, fetchNextPage: () => setShown(shown + 100) }}
+        query={{
+          ...query,
+          hasNextPage: (query.data?.total ?? 0) > shown,
+          fetchNextPage: () => setShown(shown + 100),
+        }}
         keyOf={({ id }) => id}
         none={s('advisory.none')}
         how={s('advisory.how')}

@@ -1,6 +1,7 @@
 import { Stack } from '@mantine/core';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
@@ -10,7 +11,6 @@ import { prerequisitesField } from '../readiness/index.ts';
 import { DrillPage, DrillStatus, Measured } from './drill.tsx';
 import { route, SitePicker, useRecoveryT } from './parts.tsx';
 import { RecordDrill } from './record-drill.tsx';
-import { usePagedList } from '../../api/paging.ts';
 
 const Drills = ({ site }: { site: string | undefined }) => {
   const [t, navigate] = [useRecoveryT(), route.useNavigate()];

@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { instantOf } from '../../api/user-time.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
@@ -15,7 +16,6 @@ import { prerequisitesField } from '../readiness/index.ts';
 import { securityFields, withReason } from './forms.ts';
 import { route, SitePicker, Status, TicketLink, useRecoveryT, useSecurityT } from './parts.tsx';
 import { ReviewPage } from './review.tsx';
-import { usePagedList } from '../../api/paging.ts';
 
 const IncidentButton = ({ site }: { site: string | undefined }) => {
   const [t, s] = [useRecoveryT(), useSecurityT()];

@@ -2,6 +2,7 @@
 import { Alert, Anchor, Button, Group, Stack, Text } from '@mantine/core';
 import type { Readiness as Result } from '@perennial/client/client';
 import type { Gap, Service } from '@perennial/features/readiness/rules';
+import { listText } from '@perennial/messages/format/name';
 import { readinessMessages } from '@perennial/messages/readiness';
 import { queryOptions, useQueries, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
@@ -14,7 +15,6 @@ import { type Field, linesOf, type Values } from '../../parts/form/fields.ts';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { formFor } from './links.ts';
-import { listText } from '@perennial/messages/format/name';
 
 const shownAtFirst = 6;
 
@@ -71,7 +71,10 @@ export const Readiness = ({ customer, site }: { customer: string; site?: string 
   const { services, gaps } = data;
   const ready = services.filter((service) => gaps.every((gap) => !gap.services.includes(service)));
   const names = (some: Service[]): string =>
-    listText(some.map((one) => r(`service.${one}`)), locale);
+    listText(
+      some.map((one) => r(`service.${one}`)),
+      locale,
+    );
   return (
     <Section
       title={r('title')}

@@ -10,7 +10,7 @@ import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { AddRecord } from './forms.tsx';
-import { useRecords, type Shown } from './queries.ts';
+import { type Shown, useRecords } from './queries.ts';
 import { StateBadge, useLabel, useText } from './values.tsx';
 
 const route = getRouteApi('/records');

@@ -1,11 +1,11 @@
 /** The forms and columns of customers, modules and interfaces. */
 
 import { faultClasses, impacts, urgencies } from '@perennial/domain/ticket/rules';
+import { localName } from '@perennial/messages/format/name';
 import { choicesOf, languages } from '../../parts/form/choices.ts';
 import { commaList } from '../../parts/form/codecs.ts';
 import type { Field } from '../../parts/form/fields.ts';
 import { type Context, type Description, someNames } from './description.ts';
-import { localName } from '@perennial/messages/format/name';
 
 const optional = true;
 const half = true;

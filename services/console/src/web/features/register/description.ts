@@ -1,6 +1,7 @@
 /** What the generic register page needs to know about one register. */
 
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
+import { listText } from '@perennial/messages/format/name';
 import { type SetupTranslate, setupMessages } from '@perennial/messages/setup';
 import type { Locale } from '@perennial/messages/translate';
 import type { ComponentType } from 'react';
@@ -10,7 +11,6 @@ import { type Translate, useLocale, useMessages, useT } from '../../i18n/hooks.t
 import type { Column } from '../../parts/data-table.tsx';
 import type { Json } from '../../parts/form/bind.ts';
 import type { Field } from '../../parts/form/fields.ts';
-import { listText } from '@perennial/messages/format/name';
 
 export type Context = {
   t: Translate;
@@ -53,6 +53,9 @@ export type Description<N extends RegisterName> = Editor<N> & {
 
 /** The first few names, and how many more there are. */
 export const someNames = ({ s, locale }: Context, names: readonly (string | undefined)[]): string => {
-  const list = listText(names.slice(0, 4).flatMap((one) => one ?? []), locale);
+  const list = listText(
+    names.slice(0, 4).flatMap((one) => one ?? []),
+    locale,
+  );
   return names.length > 4 ? s('list.andMore', { list, more: names.length - 4 }) : list;
 };

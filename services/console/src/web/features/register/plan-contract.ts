@@ -1,14 +1,14 @@
 /** The short form of a contract: the dates, the fee and optionally a service plan. */
 import { endsOnAnniversary } from '@perennial/domain/contract/term-length';
 import { absentEtag } from '@perennial/domain/version/rules';
+import { localName } from '@perennial/messages/format/name';
+import { todayIn } from '@perennial/messages/format/time';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { type Choice, type Field, given, type Values } from '../../parts/form/fields.ts';
-import { todayIn } from '@perennial/messages/format/time';
-import { localName } from '@perennial/messages/format/name';
 
 export const plansQuery = queryOptions({
   queryKey: ['service-plans'],

@@ -4,8 +4,8 @@ import type { RegisterName, RegisterRow } from '@perennial/domain/register/schem
 import { absentEtag } from '@perennial/domain/version/rules';
 import { queryOptions } from '@tanstack/react-query';
 import { api, fetchEtag, problemOf, reasonHeader } from '../../api/client.ts';
-import { type Json, valueAt } from '../../parts/form/bind.ts';
 import { fetchAllPages } from '../../api/paging.ts';
+import { type Json, valueAt } from '../../parts/form/bind.ts';
 
 export const rowsQuery = <N extends RegisterName>(name: N) =>
   queryOptions({

@@ -4,11 +4,11 @@ import { preferredChannels } from '@perennial/domain/notice/rules';
 import { onCall } from '@perennial/domain/register/on-call';
 import { roles } from '@perennial/domain/scope/rules';
 import { levels } from '@perennial/domain/ticket/rules';
+import { todayIn } from '@perennial/messages/format/time';
 import { choicesOf, languages, timeZones } from '../../parts/form/choices.ts';
 import type { Values } from '../../parts/form/fields.ts';
 import { subscribedField } from './customers.ts';
 import { type Context, type Description, type Editor, someNames } from './description.ts';
-import { todayIn } from '@perennial/messages/format/time';
 
 const optional = true;
 const half = true;

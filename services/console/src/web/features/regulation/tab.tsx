@@ -8,6 +8,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { useAffectsFields } from '../../parts/affects.ts';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
@@ -16,7 +17,6 @@ import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field, Values } from '../../parts/form/fields.ts';
 import { TextLink } from '../../parts/links.tsx';
-import { fetchAllPages } from '../../api/paging.ts';
 
 const optional = true;
 const half = true;
@@ -109,7 +109,9 @@ export const Regulations = () => {
   const { can } = useMe();
   const query = useQuery({
     queryKey: ['regulations', 'all'],
-    queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/regulations', { query: { ...page }, signal })) }),
+    queryFn: async ({ signal }) => ({
+      items: await fetchAllPages((page) => api.get('/v1/regulations', { query: { ...page }, signal })),
+    }),
   });
   return (
     <FilteredTable

@@ -4,14 +4,14 @@ import { currencyOf } from '@perennial/domain/contract/currency';
 import { feeChangeText, renewalMessages } from '@perennial/features/renewal/messages';
 import { nextTerm } from '@perennial/features/renewal/rules/next-contract';
 import { renewedTitle } from '@perennial/features/renewal/rules/renewed-title';
+import { minorUnits } from '@perennial/messages/format/money';
+import { localTitle } from '@perennial/messages/format/name';
 import { postForm } from '../../api/client.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { scaled } from '../../parts/form/codecs.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
-import { localTitle } from '@perennial/messages/format/name';
-import { minorUnits } from '@perennial/messages/format/money';
 
 /** A change by more than this share is probably a typing error. */
 const doubtfulChange = 0.3;

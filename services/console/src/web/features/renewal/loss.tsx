@@ -4,11 +4,11 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { localDateOf } from '../../api/user-time.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Failed } from '../../parts/state.tsx';
-import { localDateOf } from '../../api/user-time.ts';
 
 /** `children` are the actions for a customer who is not lost. */
 export const CustomerLoss = ({ customer, children }: { customer: string; children?: ReactNode }) => {

@@ -5,6 +5,8 @@ import { periodText } from '@perennial/compose/period';
 import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
 import { isPeriod } from '@perennial/domain/attainment/period';
 import { informativeFigures } from '@perennial/domain/quarterly-report/measured';
+import { localTitle } from '@perennial/messages/format/name';
+import { todayIn } from '@perennial/messages/format/time';
 import { signerMessages } from '@perennial/messages/signers';
 import { usePrefetchQuery, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
@@ -32,8 +34,6 @@ import { NextStep } from './signing.tsx';
 import { Attainment, Breaches, Channels, Faults } from './tables.tsx';
 import { Unmeasured } from './unmeasured.tsx';
 import { Work } from './work.tsx';
-import { todayIn } from '@perennial/messages/format/time';
-import { localTitle } from '@perennial/messages/format/name';
 
 const { useSearch, useNavigate } = getRouteApi('/reports');
 
@@ -190,8 +190,7 @@ const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: C
           value={of.contract}
           data={contracts.map((one) => ({
             value: one.id,
-            label:
-              localTitle(one, locale) ?? nameOf('contracts', one.id) ?? one.id,
+            label: localTitle(one, locale) ?? nameOf('contracts', one.id) ?? one.id,
           }))}
           onChange={(id) => void navigate({ search: { contract: id ?? of.contract } })}
         />

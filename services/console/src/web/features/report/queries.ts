@@ -3,8 +3,8 @@ import type { Cut } from '@perennial/domain/attainment/rules';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
-import { type Answers, queries } from '../../api/reporting.ts';
 import { fetchAllPages } from '../../api/paging.ts';
+import { type Answers, queries } from '../../api/reporting.ts';
 
 export type Quarterly = Answers['reports']['quarterly'];
 export type Figure = Quarterly['report']['figures'][number];

@@ -6,13 +6,13 @@ import { useQuery } from '@tanstack/react-query';
 import { parseDocument, stringify } from 'yaml';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { useLocale, useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { bind, type Json, listAt } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { commaList } from '../../parts/form/codecs.ts';
 import type { Codec, Field, Form, Values } from '../../parts/form/fields.ts';
 import { editable, isTranslated, textFields, translateField } from './bilingual.ts';
-import { fetchAllPages } from '../../api/paging.ts';
 
 type Kind = Requirement['tests'][number]['kind'];
 
@@ -114,7 +114,9 @@ export const useRequirementForm = (modules: RequirementList['modules'], old?: Re
   const regulations =
     useQuery({
       queryKey: ['regulations', 'choices'],
-      queryFn: async ({ signal }) => ({ items: await fetchAllPages((page) => api.get('/v1/regulations', { query: { ...page }, signal })) }),
+      queryFn: async ({ signal }) => ({
+        items: await fetchAllPages((page) => api.get('/v1/regulations', { query: { ...page }, signal })),
+      }),
       enabled: !customer,
     }).data?.items ?? [];
   const kinds: Kind[] = customer

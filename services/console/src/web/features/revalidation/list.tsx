@@ -4,12 +4,12 @@ import { conclusionText, packMessages, packPages } from '@perennial/features/rev
 import { api, background } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { usePagedList } from '../../api/paging.ts';
 
 type Filter = { site?: string; upgrade?: string };
 
@@ -47,20 +47,18 @@ const List = (filter: Filter) => {
   const nameOf = useNameOf();
   const query = useRevalidations(filter);
   return (
-    <>
-      <DataTable
-        query={query}
-        keyOf={({ no }) => no}
-        none={s('empty')}
-        how={s('emptyHint')}
-        columns={[
-          [t('common.number'), ({ no }) => <SubjectLink type="revalidation" id={no} />],
-          [r('site'), ({ site }) => nameOf('sites', site)],
-          [r('version'), ({ product, version }) => `${nameOf('products', product)} ${version}`],
-          [t('common.state'), (one) => <Standing of={one} />],
-        ]}
-      />
-    </>
+    <DataTable
+      query={query}
+      keyOf={({ no }) => no}
+      none={s('empty')}
+      how={s('emptyHint')}
+      columns={[
+        [t('common.number'), ({ no }) => <SubjectLink type="revalidation" id={no} />],
+        [r('site'), ({ site }) => nameOf('sites', site)],
+        [r('version'), ({ product, version }) => `${nameOf('products', product)} ${version}`],
+        [t('common.state'), (one) => <Standing of={one} />],
+      ]}
+    />
   );
 };
 

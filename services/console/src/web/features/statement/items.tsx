@@ -1,4 +1,5 @@
 import { accountMessages } from '@perennial/features/statement/messages';
+import { minorUnits } from '@perennial/messages/format/money';
 import { useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
@@ -6,7 +7,6 @@ import { DataTable } from '../../parts/data-table.tsx';
 import { useMoney } from '../../parts/money.ts';
 import { Section } from '../../parts/section.tsx';
 import { RecordButton, Reversal } from './entered.tsx';
-import { minorUnits } from '@perennial/messages/format/money';
 
 const kinds = ['charge', 'discount', 'invoice'] as const;
 

@@ -5,6 +5,7 @@ import { periodText } from '@perennial/compose/period';
 import { periodDates } from '@perennial/domain/attainment/period';
 import { later } from '@perennial/domain/time/dates';
 import { accountMessages } from '@perennial/features/statement/messages';
+import { todayIn } from '@perennial/messages/format/time';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -25,7 +26,6 @@ import { Items } from './items.tsx';
 import { MissingPayee } from './payee.tsx';
 import { Payments } from './payments.tsx';
 import { LatestStatement, SubmitStatement } from './submit.tsx';
-import { todayIn } from '@perennial/messages/format/time';
 
 const route = getRouteApi('/statements/$id');
 const colors = { good: 'teal', bad: 'red', open: 'gray' };

@@ -3,6 +3,7 @@ import { Text } from '@mantine/core';
 import type { CustomerAccount, CustomerPayment } from '@perennial/client/client';
 import { dayAt } from '@perennial/domain/time/china';
 import { accountMessages } from '@perennial/features/statement/messages';
+import { minorUnits } from '@perennial/messages/format/money';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMessages } from '../../i18n/hooks.ts';
@@ -13,7 +14,6 @@ import { type Field, given, type Values } from '../../parts/form/fields.ts';
 import { useMoney } from '../../parts/money.ts';
 import { useAccount } from './balances.tsx';
 import { RecordButton } from './entered.tsx';
-import { minorUnits } from '@perennial/messages/format/money';
 
 const toMinor = (text: string | undefined, currency: string): number =>
   Math.round(Number(text ?? '') * minorUnits(currency));

@@ -3,6 +3,8 @@ import { Group, Text } from '@mantine/core';
 import type { WorkPrice } from '@perennial/client/client';
 import { includes } from '@perennial/domain/time/dates';
 import { accountMessages, priceText } from '@perennial/features/statement/messages';
+import { minorUnits } from '@perennial/messages/format/money';
+import { todayIn } from '@perennial/messages/format/time';
 import { useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
@@ -14,8 +16,6 @@ import type { Field } from '../../parts/form/fields.ts';
 import { Note } from '../../parts/note.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { contractsQuery } from '../contract/index.ts';
-import { todayIn } from '@perennial/messages/format/time';
-import { minorUnits } from '@perennial/messages/format/money';
 
 /** Send `currency` with the price, so that the server refuses it if it would charge another. */
 export const usePriceField = (

@@ -8,6 +8,8 @@ import { useState } from 'react';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { fetchAllPages } from '../../api/paging.ts';
+import { localDateOf } from '../../api/user-time.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { TimeChart } from '../../parts/chart/time-chart.tsx';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
@@ -18,8 +20,6 @@ import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { contractsQuery } from '../contract/index.ts';
 import { Figures, percent, score } from './figures.tsx';
 import { SurveyActions } from './forms.tsx';
-import { localDateOf } from '../../api/user-time.ts';
-import { fetchAllPages } from '../../api/paging.ts';
 
 export const SurveyBadge = ({ state }: Pick<Survey, 'state'>) => (
   <Badge variant="light" color={state === 'open' ? 'blue' : 'gray'} miw="max-content">

@@ -1,9 +1,9 @@
 /** The form that puts tickets into a major incident: an open one, or a new one. */
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { type Form, given } from '../../parts/form/fields.ts';
-import { fetchAllPages } from '../../api/paging.ts';
 
 const isNew = 'new';
 const none = 'none';

@@ -4,9 +4,9 @@ import type { ClockExplanation, TicketDetail, TimelineEvent } from '@perennial/c
 import type { PostedCommand } from '@perennial/domain/ticket/rules';
 import { queryOptions, useMutation, useMutationState, useQueryClient } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { queries } from '../../api/reporting.ts';
 import { plansKey } from './plan/query.ts';
-import { fetchAllPages } from '../../api/paging.ts';
 
 export type { ClockExplanation, TicketDetail, TimelineEvent };
 

@@ -4,12 +4,12 @@ import { Link } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import type { Answers } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
+import { When } from '../../parts/instant.tsx';
 import { LevelBadge } from '../../parts/level-badge.tsx';
 import { Assignee } from './assignee.tsx';
 import { ClockChip } from './clock-chip.tsx';
 import { StateBadge } from './state-badge.tsx';
 import { TurnBadge } from './turn-badge.tsx';
-import { When } from '../../parts/instant.tsx';
 
 type Ticket = Answers['tickets']['due']['items'][number];
 const columns = [

@@ -3,19 +3,19 @@ import { Group } from '@mantine/core';
 import type { HeldTraining } from '@perennial/client/client';
 import { accountMessages, priceText } from '@perennial/features/statement/messages';
 import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
+import { listText } from '@perennial/messages/format/name';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Section } from '../../parts/section.tsx';
 import { SetPrice } from '../statement/index.ts';
-import { listText } from '@perennial/messages/format/name';
-import { fetchAllPages } from '../../api/paging.ts';
 
 const { useSearch } = getRouteApi('/training');
 
@@ -54,7 +54,10 @@ export const HeldTrainings = () => {
   });
   if (!query.error && !query.data?.items.length) return null;
   const namesOf = ({ attendees }: HeldTraining): string =>
-    listText(attendees.map(({ name }) => name), locale);
+    listText(
+      attendees.map(({ name }) => name),
+      locale,
+    );
   return (
     <Section title={s('held.list')}>
       <FilteredTable

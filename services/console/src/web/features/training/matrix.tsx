@@ -3,6 +3,8 @@ import { Button, Group, Select, Stack, Table, Text, TextInput } from '@mantine/c
 import type { Standing } from '@perennial/client/client';
 import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { isMet } from '@perennial/features/training/rules';
+import { todayIn } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { IconTable } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
@@ -12,8 +14,6 @@ import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { StandingBadge, standingsQuery, useStandingText } from '../../parts/standings.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { ItemLink } from './item-link.tsx';
-import { todayIn } from '@perennial/messages/format/time';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 const { useSearch, useNavigate } = getRouteApi('/training');
 

@@ -9,6 +9,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { usePagedList } from '../../api/paging.ts';
 import { coursesQuery } from '../../api/training.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
@@ -21,7 +22,6 @@ import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { HeldTrainings } from './held.tsx';
 import { RecordHeld } from './record-held.tsx';
-import { usePagedList } from '../../api/paging.ts';
 
 const [half, optional] = [true, true] as const;
 
@@ -140,28 +140,26 @@ export const SessionTable = ({ course }: { course?: string }) => {
     staleTime: 0,
   });
   return (
-    <>
-      <DataTable
-        query={query}
-        keyOf={({ no }) => no}
-        none={s('sessions.none')}
-        how={s('session.about')}
-        columns={[
-          [
-            r('field.session'),
-            ({ no, title }) => (
-              <TextLink to="/training/sessions/$no" params={{ no }} size="sm" translate="no" data-row>
-                {course ? no : `${no} ${title}`}
-              </TextLink>
-            ),
-          ],
-          [s('startsAt'), ({ startsAt }) => <Instant at={startsAt} />],
-          [r('field.customer'), ({ customer }) => nameOf('customers', customer) ?? s('audience.staff')],
-          [r('field.trainer'), ({ trainerName }) => trainerName],
-          [r('field.state'), ({ state }) => <SessionBadge state={state} />],
-        ]}
-      />
-    </>
+    <DataTable
+      query={query}
+      keyOf={({ no }) => no}
+      none={s('sessions.none')}
+      how={s('session.about')}
+      columns={[
+        [
+          r('field.session'),
+          ({ no, title }) => (
+            <TextLink to="/training/sessions/$no" params={{ no }} size="sm" translate="no" data-row>
+              {course ? no : `${no} ${title}`}
+            </TextLink>
+          ),
+        ],
+        [s('startsAt'), ({ startsAt }) => <Instant at={startsAt} />],
+        [r('field.customer'), ({ customer }) => nameOf('customers', customer) ?? s('audience.staff')],
+        [r('field.trainer'), ({ trainerName }) => trainerName],
+        [r('field.state'), ({ state }) => <SessionBadge state={state} />],
+      ]}
+    />
   );
 };
 

@@ -5,8 +5,8 @@ import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/ru
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { api, background, postForm } from '../../api/client.ts';
 import { useFollowed } from '../../api/follow.ts';
+import { firstPage, usePagedList } from '../../api/paging.ts';
 import { readAgain } from '../../api/refetch.ts';
-import { usePagedList, firstPage } from '../../api/paging.ts';
 
 export type { SiteUpgrade, UpgradeDetail };
 
@@ -36,7 +36,11 @@ export const waveQuery = (no: string, wave: number) =>
   queryOptions({
     queryKey: [...keyOf(no), 'wave', wave],
     queryFn: ({ signal }) =>
-      api.get('/v1/upgrades/{no}/sites', { params: { no }, query: { wave, limit: 50, ...firstPage }, signal }),
+      api.get('/v1/upgrades/{no}/sites', {
+        params: { no },
+        query: { wave, limit: 50, ...firstPage },
+        signal,
+      }),
   });
 
 export const siteQuery = (no: string, site: string) =>

@@ -9,7 +9,13 @@ export type Webhook = Extract<RegisterRow, { url: string }>;
 export const webhooksQuery = queryOptions({
   queryKey: ['admin', 'webhooks'],
   queryFn: async ({ signal }) => {
-    const items = await fetchAllPages((page) => api.get('/v1/registers/{name}', { params: { name: 'webhooks' }, query: { limit: 200, ...page }, signal }));
+    const items = await fetchAllPages((page) =>
+      api.get('/v1/registers/{name}', {
+        params: { name: 'webhooks' },
+        query: { limit: 200, ...page },
+        signal,
+      }),
+    );
     return { items: items.filter((row): row is Webhook => 'url' in row) };
   },
 });

@@ -2,11 +2,11 @@
 import { Group, Text } from '@mantine/core';
 import { useElementSize } from '@mantine/hooks';
 import { dayMs } from '@perennial/domain/calendar/dates';
+import { type DateStyle, readableDate } from '@perennial/messages/format/time';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
 import { useLocale } from '../../i18n/hooks.ts';
 import { linear, niceTicks, type Point, pathOf } from './scale.ts';
-import { type DateStyle, readableDate } from '@perennial/messages/format/time';
 
 export type Line = { name: string; points: readonly Point[]; dashed?: boolean };
 

@@ -1,6 +1,6 @@
-import type { Choice } from './fields.ts';
-import { type Locale } from '@perennial/messages/translate';
 import { weekdayName } from '@perennial/messages/format/time';
+import type { Locale } from '@perennial/messages/translate';
+import type { Choice } from './fields.ts';
 
 export const choicesOf = <T extends string>(
   values: readonly T[],

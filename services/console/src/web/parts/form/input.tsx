@@ -17,6 +17,7 @@ import {
   TextInput,
   Title,
 } from '@mantine/core';
+import { zoneName } from '@perennial/messages/format/zone';
 import { useMutation } from '@tanstack/react-query';
 import { type KeyboardEvent, useId, useState } from 'react';
 import { personLabel, useCustomerPeople } from '../../api/customer-people.ts';
@@ -28,7 +29,6 @@ import { usePinyin } from '../pinyin.ts';
 import { type Choice, linesOf, type InputProps as Props } from './fields.ts';
 import { RowsInput } from './rows-input.tsx';
 import { storeFile } from './upload.ts';
-import { zoneName } from '@perennial/messages/format/zone';
 
 /** With the hint below, two inputs on one line stay aligned. */
 const inputWrapperOrder: InputWrapperProps['inputWrapperOrder'] = ['label', 'input', 'description', 'error'];

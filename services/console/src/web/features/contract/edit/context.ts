@@ -3,6 +3,7 @@ import { clockGoals } from '@perennial/domain/sla/policy/rules';
 import { clockNames } from '@perennial/domain/sla/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { yearMessages } from '@perennial/messages/contract-year';
+import { localName } from '@perennial/messages/format/name';
 import { useQuery } from '@tanstack/react-query';
 import { useDirectory, useEntries } from '../../../api/directory.ts';
 import { useClockName, useMessages } from '../../../i18n/hooks.ts';
@@ -13,7 +14,6 @@ import { calendarsQuery } from '../../calendar/index.ts';
 import { useRegisterContext } from '../../register/index.ts';
 import { type ContractFile, hoursKey } from './model.ts';
 import { useRecipients } from './recipients.ts';
-import { localName } from '@perennial/messages/format/name';
 
 /** Around the clock, each calendar, and whatever other hours the contract uses. */
 const useHours = ({ levels, phases = [] }: ContractFile): Choice[] => {

@@ -5,6 +5,7 @@ import { instalmentPeriods } from '@perennial/domain/contract/rules';
 import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/rules';
 import { clockKinds } from '@perennial/domain/sla/policy/rules';
 import { faultClasses, impacts, levels, ticketTypes, urgencies } from '@perennial/domain/ticket/rules';
+import { localName } from '@perennial/messages/format/name';
 import { choicesOf, timeZones } from '../../../parts/form/choices.ts';
 import { scaled } from '../../../parts/form/codecs.ts';
 import type { Choice, Field, Values } from '../../../parts/form/fields.ts';
@@ -20,7 +21,6 @@ import {
 } from './clause-fields.ts';
 import { creditFields } from './credit-fields.ts';
 import { type ContractFile, units } from './model.ts';
-import { localName } from '@perennial/messages/format/name';
 
 type Context = ClauseContext & {
   hours: readonly Choice[];

@@ -9,10 +9,10 @@ import { arguedFrom } from '@perennial/domain/fee/rules';
 import { isSameValue, yamlOf } from '@perennial/domain/input/yaml/edit';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { type StepAt, sameDay } from '@perennial/domain/sla/policy/rules';
+import { minorUnits } from '@perennial/messages/format/money';
 import { type Json, valueAt } from '../../../parts/form/bind.ts';
 import { withIds } from '../../../parts/form/with-ids.ts';
 import { clauseIn, clauseOut, creditsWithMoney } from './credit-model.ts';
-import { minorUnits } from '@perennial/messages/format/money';
 
 type Terms = LevelTerms;
 type Clock = Terms['clocks'][number];

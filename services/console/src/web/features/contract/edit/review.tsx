@@ -4,6 +4,7 @@ import { Alert, Checkbox, Stack, Text, Title } from '@mantine/core';
 import type { ContractResult } from '@perennial/client/client';
 import { shareSites } from '@perennial/domain/contract/sites';
 import { concessionMessages } from '@perennial/messages/concession';
+import { todayIn } from '@perennial/messages/format/time';
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -23,7 +24,6 @@ import { useRegisterContext } from '../../register/index.ts';
 import type { Contract } from '../queries.ts';
 import { Stages } from '../sla-targets.tsx';
 import { ContractDiff } from './diff.tsx';
-import { todayIn } from '@perennial/messages/format/time';
 
 export type Application = {
   file: Blob;

@@ -1,4 +1,6 @@
 import { Button, Stack, Text } from '@mantine/core';
+import { localName } from '@perennial/messages/format/name';
+import { todayIn } from '@perennial/messages/format/time';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -13,8 +15,6 @@ import type { Contract } from '../queries.ts';
 import { Stages } from '../sla-targets.tsx';
 import { ApplyPlan } from './apply.tsx';
 import { EditPlan } from './edit.tsx';
-import { todayIn } from '@perennial/messages/format/time';
-import { localName } from '@perennial/messages/format/name';
 
 export const ServicePlansPage = () => {
   const { t, locale, timeZone } = useRegisterContext();

@@ -4,6 +4,7 @@ import { erasureMessages } from '@perennial/messages/erasure';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../../api/client.ts';
 import { useNameOf } from '../../../api/directory.ts';
+import { fetchAllPages } from '../../../api/paging.ts';
 import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { DataTable } from '../../../parts/data-table.tsx';
 import { TextLink } from '../../../parts/links.tsx';
@@ -11,7 +12,6 @@ import { Section } from '../../../parts/section.tsx';
 import { Failed } from '../../../parts/state.tsx';
 import { RecordLink } from './record-link.tsx';
 import { ErasureState } from './section.tsx';
-import { fetchAllPages } from '../../../api/paging.ts';
 
 const EarlierChanges = () => {
   const [e, nameOf] = [useMessages(erasureMessages), useNameOf()];

@@ -6,12 +6,12 @@ import { erasureMessages } from '@perennial/messages/erasure';
 import { useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../../../api/client.ts';
 import { useNameOf } from '../../../api/directory.ts';
+import { firstPage } from '../../../api/paging.ts';
 import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { DataTable } from '../../../parts/data-table.tsx';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { Section } from '../../../parts/section.tsx';
 import { RecordLink } from './record-link.tsx';
-import { firstPage } from '../../../api/paging.ts';
 
 export const ReviewList = ({ person, open }: { person: PersonOverview; open: number }) => {
   const [t, e, nameOf] = [useT(), useMessages(erasureMessages), useNameOf()];
@@ -19,7 +19,11 @@ export const ReviewList = ({ person, open }: { person: PersonOverview; open: num
   const query = useQuery({
     queryKey: ['erasures', 'review', person.id],
     queryFn: ({ signal }) =>
-      api.get('/v1/people/{id}/erase/review', { params, query: { state: 'open', limit: 300, ...firstPage }, signal }),
+      api.get('/v1/people/{id}/erase/review', {
+        params,
+        query: { state: 'open', limit: 300, ...firstPage },
+        signal,
+      }),
     gcTime: 0,
   });
   const items = query.data?.items ?? [];

@@ -22,10 +22,10 @@ import {
 } from '@tabler/icons-react';
 import { useState } from 'react';
 import { useT } from '../../../i18n/hooks.ts';
+import { When } from '../../../parts/instant.tsx';
 import { icon } from '../look.ts';
 import type { TimelineEvent } from '../queries.ts';
 import classes from './conversation.module.css';
-import { When } from '../../../parts/instant.tsx';
 
 const icons: Partial<Record<EventKind, TablerIcon>> = {
   'acknowledged': IconHandStop,

@@ -3,10 +3,10 @@ import { IconLock } from '@tabler/icons-react';
 import type { ReactNode } from 'react';
 import { useT } from '../../../i18n/hooks.ts';
 import type { Fact } from '../../../parts/facts.tsx';
+import { When } from '../../../parts/instant.tsx';
 import { Avatar } from '../avatar.tsx';
 import { icon } from '../look.ts';
 import classes from './conversation.module.css';
-import { When } from '../../../parts/instant.tsx';
 
 type Props = {
   author: string;

@@ -5,9 +5,9 @@ import type { ChangeRecord, NextStep } from '@perennial/domain/ticket/commands/r
 import type { CheckResult, Fix } from '@perennial/domain/ticket/record/rules';
 import type { Translate } from '../../../i18n/hooks.ts';
 import type { Fact } from '../../../parts/facts.tsx';
+import { When } from '../../../parts/instant.tsx';
 import type { TimelineEvent } from '../queries.ts';
 import { Stars } from './stars.tsx';
-import { When } from '../../../parts/instant.tsx';
 
 export const textIn = ({ data }: TimelineEvent, key: string): string => {
   const value = data[key];

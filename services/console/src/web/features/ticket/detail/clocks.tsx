@@ -3,13 +3,13 @@ import { useDisclosure } from '@mantine/hooks';
 import { IconInfoCircle } from '@tabler/icons-react';
 import { useClockName, useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
+import { When } from '../../../parts/instant.tsx';
 import { colorOf } from '../clock-chip.tsx';
 import { icon } from '../look.ts';
 import type { TicketDetail } from '../queries.ts';
 import { useTimeLeft } from '../time-left.ts';
 import { Explanation } from './explanation.tsx';
 import { Section } from './section.tsx';
-import { When } from '../../../parts/instant.tsx';
 
 const colors = { running: 'teal', paused: 'gray', met: 'green', breached: 'red', cancelled: 'gray' } as const;
 

@@ -1,13 +1,13 @@
 /** The calculation of a due time: each counted, paused and non-business period. */
 
 import { Table, Text } from '@mantine/core';
+import { localName, type Named } from '@perennial/messages/format/name';
 import { useQuery } from '@tanstack/react-query';
 import { useLocale, useT } from '../../../i18n/hooks.ts';
 import { useDuration } from '../../../parts/duration.ts';
 import { Instant } from '../../../parts/instant.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { type ClockExplanation, explanationQuery } from '../queries.ts';
-import { type Named, localName } from '@perennial/messages/format/name';
 
 type Entry = ClockExplanation['entries'][number];
 

@@ -18,11 +18,11 @@ import { api, background } from '../../../api/client.ts';
 import { useNameOf } from '../../../api/directory.ts';
 import { useMe } from '../../../api/me.ts';
 import { useMessages } from '../../../i18n/hooks.ts';
+import { When } from '../../../parts/instant.tsx';
 import { Failed } from '../../../parts/state.tsx';
 import { icon } from '../look.ts';
 import type { TicketDetail } from '../queries.ts';
 import { Section } from './section.tsx';
-import { When } from '../../../parts/instant.tsx';
 
 const icons = { wecom: IconBrandWechat, sms: IconMessage, voice: IconPhone, email: IconMail };
 const shownAttempts = 6;

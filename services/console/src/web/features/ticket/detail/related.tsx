@@ -5,11 +5,11 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useT } from '../../../i18n/hooks.ts';
 import { Facts } from '../../../parts/facts.tsx';
+import { When } from '../../../parts/instant.tsx';
 import { SubjectLink } from '../../../parts/subject-link.tsx';
 import { siteChangesQuery, type TicketDetail } from '../queries.ts';
 import { useNamesOn } from './names.ts';
 import { Section } from './section.tsx';
-import { When } from '../../../parts/instant.tsx';
 
 const shownChanges = 3;
 

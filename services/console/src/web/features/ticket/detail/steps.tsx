@@ -1,9 +1,9 @@
 import { automationPages } from '@perennial/features/automation/messages';
 import { useMessages, useT } from '../../../i18n/hooks.ts';
+import { When } from '../../../parts/instant.tsx';
 import type { TicketDetail } from '../queries.ts';
 import classes from './page.module.css';
 import { currentStep, steps } from './progress.ts';
-import { When } from '../../../parts/instant.tsx';
 
 type Step = [name: string, doneAt: string | undefined];
 

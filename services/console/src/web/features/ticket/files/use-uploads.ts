@@ -1,11 +1,11 @@
 /** Uploads files that are chosen, pasted or dropped. */
 import { type MessageAttachment, maxAttachments } from '@perennial/domain/ticket/message/rules';
+import { secondText } from '@perennial/messages/format/time';
 import { type ClipboardEvent, type DragEvent, useState } from 'react';
 import { api } from '../../../api/client.ts';
+import { userZone } from '../../../api/user-time.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { errorText } from '../../../parts/state.tsx';
-import { secondText } from '@perennial/messages/format/time';
-import { userZone } from '../../../api/user-time.ts';
 
 const maxMegabytes = 25;
 

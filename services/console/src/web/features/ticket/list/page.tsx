@@ -7,9 +7,11 @@ import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useMe } from '../../../api/me.ts';
+import { usePagedList } from '../../../api/paging.ts';
 import { queries, reporting } from '../../../api/reporting.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { PageTitle } from '../../../parts/page-title.tsx';
+import { PagedList } from '../../../parts/paged-list.tsx';
 import { SavedViews } from '../../../parts/saved-views.tsx';
 import { Empty } from '../../../parts/state.tsx';
 import { BulkBar } from '../bulk/bar.tsx';
@@ -20,8 +22,6 @@ import { TicketTable } from '../table.tsx';
 import { CustomFilters } from './custom-filters.tsx';
 import { ExportButton } from './export-button.tsx';
 import type { TicketsSearch } from './search.ts';
-import { PagedList } from '../../../parts/paged-list.tsx';
-import { usePagedList } from '../../../api/paging.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/tickets');
 
@@ -111,14 +111,21 @@ export const TicketsPage = () => {
           onChange={(change) => void navigate({ search: { ...filter, ...kept, ...change }, replace: true })}
         />
       </Group>
-      <PagedList query={query} empty={<Empty title={t('ticketList.empty')}>{t('ticketList.emptyHint')}</Empty>}>{(items) => (<TicketTable
-          tickets={items}
-          selection={selection}
-          without={[
-            ...(isCustomer ? (['customer', 'assignee'] as const) : []),
-            ...(closed ? (['timeLeft'] as const) : []),
-          ]}
-        />)}</PagedList>
+      <PagedList
+        query={query}
+        empty={<Empty title={t('ticketList.empty')}>{t('ticketList.emptyHint')}</Empty>}
+      >
+        {(items) => (
+          <TicketTable
+            tickets={items}
+            selection={selection}
+            without={[
+              ...(isCustomer ? (['customer', 'assignee'] as const) : []),
+              ...(closed ? (['timeLeft'] as const) : []),
+            ]}
+          />
+        )}
+      </PagedList>
       {selection ? <BulkBar {...selection} /> : null}
     </Stack>
   );

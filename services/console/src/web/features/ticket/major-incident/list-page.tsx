@@ -5,6 +5,7 @@ import { IconFlame } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../../api/client.ts';
 import { useMe } from '../../../api/me.ts';
+import { fetchAllPages } from '../../../api/paging.ts';
 import { useLocale, useT } from '../../../i18n/hooks.ts';
 import { DataTable } from '../../../parts/data-table.tsx';
 import { Instant } from '../../../parts/instant.tsx';
@@ -12,7 +13,6 @@ import { ButtonLink, TextLink } from '../../../parts/links.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { Empty } from '../../../parts/state.tsx';
 import { AddRecord, StateBadge } from '../../record/index.ts';
-import { fetchAllPages } from '../../../api/paging.ts';
 
 export const MajorIncidentsPage = () => {
   const [t, locale] = [useT(), useLocale()];

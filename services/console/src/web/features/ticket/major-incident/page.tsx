@@ -7,6 +7,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, postForm } from '../../../api/client.ts';
 import { useMe } from '../../../api/me.ts';
+import { fetchAllPages } from '../../../api/paging.ts';
 import { queries, reporting } from '../../../api/reporting.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
@@ -19,7 +20,6 @@ import { Results } from '../bulk/result.tsx';
 import { updateForm } from '../bulk/update-form.ts';
 import { clockMs, useLiveTickets } from '../live.ts';
 import { TicketTable } from '../table.tsx';
-import { fetchAllPages } from '../../../api/paging.ts';
 
 const { useParams } = getRouteApi('/major-incidents/$no');
 

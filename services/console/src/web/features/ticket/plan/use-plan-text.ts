@@ -1,9 +1,9 @@
 import type { TicketPlan } from '@perennial/client/client';
+import { formatDeadline } from '@perennial/messages/format/time';
 import { labelOrId } from '@perennial/messages/labels';
 import { useNameOf } from '../../../api/directory.ts';
 import { useClockName, useLocale, useT } from '../../../i18n/hooks.ts';
 import type { TicketDetail } from '../queries.ts';
-import { formatDeadline } from '@perennial/messages/format/time';
 
 type Effects = TicketPlan['tickets'][number];
 
