@@ -11,27 +11,11 @@ import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { ChannelCard } from './card.tsx';
 import { channelsKey, EditChannel, type Editing } from './edit.tsx';
 import type { Channel, KindView } from './kind.ts';
-import { useAliyunKinds } from './kinds/aliyun.ts';
-import { useEmailGatewayKind, useImapKind } from './kinds/email.tsx';
-import { usePhoneKind } from './kinds/phone.tsx';
-import { useRobotKinds } from './kinds/robot.ts';
-import { useWecomKinds } from './kinds/wecom.tsx';
-import { useWidgetKind } from './kinds/widget.tsx';
+import { useKinds } from './kinds.ts';
 
 const freeId = (kind: string, channels: readonly Channel[]): string => {
   for (let n = 1; ; n += 1) if (!channels.some(({ id }) => id === `${kind}-${n}`)) return `${kind}-${n}`;
 };
-
-/** Every kind of channel, in the order of the menu. */
-const useKinds = (): Partial<Record<Channel['kind'], KindView>> => ({
-  'imap': useImapKind(),
-  'email-gateway': useEmailGatewayKind(),
-  ...useWecomKinds(),
-  ...useRobotKinds(),
-  cti: usePhoneKind(),
-  ...useAliyunKinds(),
-  widget: useWidgetKind(),
-});
 
 export const Channels = () => {
   const s = useMessages(inboundMessages);
