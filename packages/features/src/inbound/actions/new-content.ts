@@ -2,9 +2,7 @@
 
 import { type Conversation, type Folded, foldQuotes } from '@perennial/channels/email/fold';
 import { isKnownSubject } from '@perennial/channels/email/quote-header';
-import { quotedLines } from '@perennial/channels/email/quotes';
-import { isOwnMessageId } from '@perennial/channels/email/trace';
-import type { InboundMessage, Sender } from '@perennial/domain/inbound/rules';
+import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import { bareSubject } from '@perennial/domain/inbound/subject';
 import { typedIn } from '@perennial/domain/search/ticket-text';
 import { maskLinks } from '@perennial/domain/text/mask-links';
@@ -14,8 +12,7 @@ import { locales } from '@perennial/messages/translate';
 import { everyItem } from '@perennial/store/every-item';
 import { deliveriesOf } from '../../email/actions/trace.ts';
 import type { Store } from '../../store.ts';
-import { senderScope, vendorScope } from './deps.ts';
-import { quotedTickets } from './thread.ts';
+import { vendorScope } from './deps.ts';
 
 /** `subject` is empty if the ticket has it already. */
 export type NewContent = Folded & { subject: string };
@@ -92,35 +89,4 @@ export const newContentOf = async (
     ...foldQuotes(quoted ? `${text}\n\n${quoted}` : text, conversation),
     subject: isKnownSubject(conversation, subject) ? '' : bareSubject(subject),
   };
-};
-
-/** Where a quote is marked with `>`, an answer below it stays. */
-const withoutQuotes = (text: string): string => {
-  const lines = text.split('\n');
-  const isMarked = lines.map((line) => line.trimStart().startsWith('>'));
-  const isQuoted = isMarked.includes(true) ? isMarked : quotedLines(lines);
-  return lines
-    .filter((_, at) => !isQuoted[at])
-    .join('\n')
-    .trim();
-};
-
-/**
- * An adopted reply loses its subject and quotes if they may be about another customer. That is so for a reply to their
- * ticket, and for one to any mail of ours that belongs to no ticket, such as a page or a report.
- */
-export const withoutForeignText = async (
-  store: Store,
-  message: InboundMessage,
-  sender: Sender | undefined,
-): Promise<InboundMessage> => {
-  if (!message.adoption || !sender) return message;
-  const quoted = await quotedTickets(store, message);
-  const foreign: TicketRecord[] = [];
-  for (const ticket of quoted)
-    if (!(await store.tickets.get(senderScope(message, sender), ticket.no))) foreign.push(ticket);
-  const mayBeForeign = quoted.length > 0 ? foreign.length > 0 : message.references?.some(isOwnMessageId);
-  if (!mayBeForeign) return message;
-  const { added } = await newContentOf(store, message, foreign);
-  return { ...message, subject: '', text: withoutQuotes(added), quoted: '' };
 };

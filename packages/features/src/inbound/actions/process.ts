@@ -17,7 +17,7 @@ import { recordBounce } from './bounce.ts';
 import { type Decision, decide } from './decide.ts';
 import { type InboundDeps, isRefusal, senderScope, vendorScope } from './deps.ts';
 import { escalate } from './escalate.ts';
-import { newContentOf, withoutForeignText } from './new-content.ts';
+import { newContentOf } from './new-content.ts';
 import type { ReplyAudience } from './staff-audience.ts';
 import { noteStaffMail, postStaffReply } from './staff-message.ts';
 import { followUpStaffReply } from './staff-receipt.ts';
@@ -26,6 +26,7 @@ import { findThread } from './thread.ts';
 import { appendTo, openFrom } from './to-ticket.ts';
 import { answerTriagePage } from './triage-page-reply.ts';
 import { urgencyOf } from './urgency.ts';
+import { withoutForeignText } from './foreign-text.ts';
 
 type Done = InboundResult & { answers?: Delivery[]; posted?: ReplyAudience };
 
@@ -114,11 +115,11 @@ const handle = async (deps: InboundDeps, stored: InboundMessage): Promise<Inboun
   const pageReceipts = thread.staff && !stored.thread && (await answerTriagePage(deps, stored, thread.staff));
   // Its subject repeats the reported outage, which must not page again.
   if (pageReceipts) return deps.store.inbound.finish(stored, toTriage(stored, 'fromStaff'), pageReceipts);
-  const own = await withoutForeignText(deps.store, stored, thread.sender);
+  const own = await withoutForeignText(deps.store, stored, thread);
   const content = await newContentOf(deps.store, own, thread.tickets);
   const whole = { ...stored, ...urgencyOf(stored, content, thread) };
   const folded = { ...whole, text: content.text, quoted: content.quoted };
-  const shown = own === stored ? folded : { ...folded, subject: '' };
+  const shown = { ...folded, subject: own.subject, cc: own.cc };
   const decision = decide(shown, thread, content, deps.converse !== undefined);
   const {
     answers = [],
@@ -128,9 +129,9 @@ const handle = async (deps: InboundDeps, stored: InboundMessage): Promise<Inboun
     if (!isRefusal(e)) throw e;
     return toTriage(folded, 'refused', e.message);
   });
-  // A message that may still be adopted into another ticket keeps its quote.
+  // A message that may still be adopted into another ticket keeps its text and quote. A call has only the agent's text.
   const isOnTicket = result.outcome === 'opened' || result.outcome === 'appended';
-  const message = isOnTicket || stored.adoption?.text ? folded : whole;
+  const message = isOnTicket || (stored.channel === 'phone' && stored.adoption?.text) ? folded : whole;
   const { notices = [], ...escalation } = await escalate(deps, { ...message, ...result });
   const receipts = await followUpStaffReply(deps, { ...folded, ...result }, thread, posted);
   return deps.store.inbound.finish(

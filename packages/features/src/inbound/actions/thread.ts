@@ -22,7 +22,7 @@ export type Thread = Known & {
 };
 
 const maxChain = 20;
-const maxNumbers = 3;
+export const maxNumbers = 3;
 
 /** Of simultaneous replies to an ended ticket, only the first can open a ticket under this idempotency key. */
 export const followUpKey = ({ no }: TicketRecord): string => `inbound/follow-up/${no}`;
@@ -84,19 +84,8 @@ const participant = (
 };
 
 /** The ticket whose mail the message answers, by its reply token or its references. */
-const referencedBy = async (store: Store, message: InboundMessage): Promise<string | undefined> =>
+export const referencedBy = async (store: Store, message: InboundMessage): Promise<string | undefined> =>
   message.thread ?? (await store.inbound.ticketOf(message, message.references ?? []));
-
-/** The tickets whose title or text the message may repeat, whoever may see them. */
-export const quotedTickets = async (store: Store, message: InboundMessage): Promise<TicketRecord[]> => {
-  const { ticket, subject = '' } = message;
-  const answered = [ticket, await referencedBy(store, message)].filter((no) => no !== undefined);
-  const numbers = new Set([...answered, ...ticketNumbersIn(subject).slice(0, maxNumbers)]);
-  const found = await Promise.all([...numbers].map((no) => store.tickets.get(vendorScope(message), no)));
-  return found
-    .flatMap((one) => one?.record ?? [])
-    .filter(({ no, title }) => answered.includes(no) || subject.includes(title));
-};
 
 /** Tickets that the message may be about, the strongest evidence first. */
 const candidates = async ({ store }: InboundDeps, message: InboundMessage): Promise<string[]> => {
@@ -146,13 +135,16 @@ export const findThread = async (deps: InboundDeps, message: InboundMessage): Pr
     foreign: message.thread,
     similar: [],
   };
+  // An agent who adopts a message has chosen its customer.
+  const takesPart = (ticket: TicketRecord): Sender | [] =>
+    (!isStaff && !isFormerStaff && !message.adoption && participant(message, ticket)) || [];
   for (const no of numbers) {
-    for (const tickets of await chainsFrom(deps, message, no)) {
-      const sender =
-        senders.find(({ customer }) => customer === tickets[0]?.customer) ??
-        (isStaff || isFormerStaff
-          ? undefined
-          : tickets.flatMap((ticket) => participant(message, ticket) ?? [])[0]);
+    const chains = await chainsFrom(deps, message, no);
+    for (const tickets of chains) {
+      // The customer from whom a ticket was refiled cannot continue it.
+      const sender = [...senders, ...tickets.flatMap(takesPart)].find(
+        ({ customer }) => customer === tickets[0]?.customer && customer === chains[0]?.[0]?.customer,
+      );
       if (sender || (isStaff && tickets.length > 0))
         return { ...thread, foreign: undefined, sender, tickets };
       if (tickets.some(({ title }) => message.subject?.includes(title))) thread.foreign ??= no;

@@ -188,6 +188,37 @@ test.each([
   },
 );
 
+test("a reply to all that is adopted for another customer leaves the first one's people behind", async () => {
+  const { ticket: thread } = await box.receive({ subject: 'secret title' });
+  const held = await box.receive({ address: 'zhao@bohai.example', thread, cc: ['clerk@acme.example'] });
+  const { ticket } = (await adopt(held, { customer: 'bohai' })).json;
+  expect((await box.ticket(ticket)).cc ?? []).toEqual([]);
+});
+
+test.each([
+  ['marked', 'On Monday, Support wrote:\n> the secret note\n\na new question'],
+  ['unmarked', 'a new question\n\n-----Original Message-----\nFrom: Support\nSent: Monday\n\nthe secret note\n> 3 days'],
+])('a reply that is adopted as a new ticket loses its %s quote, which may be a note', async (_, text) => {
+  const { ticket: thread } = await box.receive({ subject: 'Labels' });
+  const held = await box.receive({ address: 'private@example.org', thread, subject: 'Re: Labels', text });
+  const { title, description } = await box.ticket((await adopt(held, { customer: 'acme' })).json.ticket);
+  expect([title, description]).toEqual(['Labels', expect.stringContaining('a new question')]);
+  expect(description).not.toContain('secret');
+});
+
+test('after a refiling, a reply brings nothing from the first customer, who cannot continue the ticket', async () => {
+  const cc = ['clerk@acme.example'];
+  const { ticket: thread } = await box.receive({ subject: 'secret title', cc });
+  const requester = { name: '赵强', email: 'zhao@bohai.example' };
+  const refiled = await box.li.post(`/tickets/${thread}/refile`, { site: 'bohai-tianjin', requester, messages: [] });
+  expect(refiled.status).toBe(200);
+  const reply = { thread, subject: `Re: [${thread}] secret title` };
+  for (const address of ['clerk@acme.example', 'wang.fang@acme.example'])
+    expect((await box.receive({ ...reply, address })).outcome).toBe('triage');
+  expect((await box.receive({ ...reply, address: requester.email, cc })).ticket).toBe(refiled.json.no);
+  expect((await box.ticket(refiled.json.no)).cc ?? []).toEqual([]);
+});
+
 test('an adopted reply to somebody else keeps its subject and quote', async () => {
   const references = [`${'c'.repeat(40)}.camel@example.org`];
   const text = 'see below\n\n> the printer jams';
