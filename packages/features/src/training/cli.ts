@@ -9,10 +9,12 @@ import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
 import { number, repeated, yesOrNo } from '@perennial/cli-kit/options/kinds';
 import { instant } from '@perennial/cli-kit/options/parse';
 import { withRequiredReason } from '@perennial/cli-kit/options/reason';
-import { formatDate, formatTime, joined, lines, paragraphs } from '@perennial/cli-kit/output/format';
+import { formatTime, joined, lines, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Standing, TrainingRecord, TrainingSession } from '@perennial/client/client';
 import { effectMethods, effectResults, trainingMethods } from '@perennial/domain/people/training/rules';
+import { dateText } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { addCourses } from './cli/courses.ts';
 import { addHeld } from './cli/held.ts';
 import { words } from './cli/options.ts';
@@ -73,7 +75,7 @@ const standingsTable = (items: Standing[]): string =>
       state: words()(`standing.${state}`),
       reason: reason && words()(`reason.${reason}`),
       due: dueOn,
-      expires: kind === 'course' && record && formatDate(record.expiresAt),
+      expires: kind === 'course' && record && dateText(record.expiresAt, defaultTimeZone),
       record: record?.id,
     })),
     ['person', 'id', 'record'],

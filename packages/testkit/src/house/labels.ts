@@ -16,6 +16,7 @@ const homonyms = [
   'Nothing is open.',
   'On behalf of',
   'Open a ticket',
+  'Reported by {name}',
   'Request the signature',
   'Review and confirm',
   'Review and sign',

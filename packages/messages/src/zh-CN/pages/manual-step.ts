@@ -51,7 +51,7 @@ export const manualStep = {
   'copyQuery': '复制查询语句',
   'copied': '已复制',
   'reports': '人工报告的结果',
-  'reportedBy': '人工填报：{name}',
+  'reportedBy': '人工报告：{name}',
   'measured': '系统实测',
   'counts': '系统实测 {measured} 项，人工报告 {reported} 项。',
   'caveat': '{count} 个站点的部分结果由人工报告，未经系统实测。',

@@ -36,14 +36,16 @@ type Props<Item> = {
   children: (items: readonly Item[]) => ReactNode;
 };
 
+/** The rows stay if a refetch fails, and with them an open dialog. */
 export const PagedList = <Item,>({ query, empty, children }: Props<Item>) => {
   const { data, error, refetch, hasNextPage } = query;
-  if (error) return <Failed error={error} retry={() => void refetch?.()} />;
-  if (!data) return <Loading />;
+  const failure = error ? <Failed error={error} retry={() => void refetch?.()} /> : null;
+  if (!data) return failure ?? <Loading />;
   // A page can be empty although others follow, because the API leaves out rows that the reader may not see.
-  if (data.items.length === 0 && !hasNextPage) return empty;
+  if (data.items.length === 0 && !hasNextPage) return failure ?? empty;
   return (
     <>
+      {failure}
       {children(data.items)}
       <ShowMore query={query} />
     </>

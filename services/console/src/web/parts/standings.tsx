@@ -14,6 +14,8 @@ import { bind } from './form/bind.ts';
 import { choicesOf } from './form/choices.ts';
 import { DialogButton } from './form/dialog-button.tsx';
 import { Section } from './section.tsx';
+import { dateText } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Filter = { person?: string; item?: string; customer?: string; staff?: 'true'; date?: string };
 
@@ -25,7 +27,7 @@ export const standingsQuery = (query: Filter) =>
   });
 
 /** The API writes these instants in China's time, which is also that of due dates. */
-export const dayOf = (instant: string): string => instant.slice(0, 10);
+export const dayOf = (instant: string): string => dateText(instant, defaultTimeZone);
 
 const colors = {
   competent: 'teal',

@@ -67,7 +67,7 @@ export const AssessmentsTab = () => {
   if (!query.data) return query.error ? <Failed error={query.error} /> : <Loading />;
   const all = query.data.items;
   const open = can('assessment.write') ? <Open /> : null;
-  if (all.length === 0)
+  if (all.length === 0 && !query.hasNextPage)
     return (
       <Empty title={s('empty')} icon={IconReportAnalytics} action={open}>
         {s('empty.about')}

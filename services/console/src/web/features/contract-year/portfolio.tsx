@@ -139,7 +139,7 @@ export const PortfolioPage = () => {
           <Filter of="people" name="owner" label={y('owner')} all={s('allOwners')} />
         </Group>
       )}
-      {items?.length === 0 && Object.keys(search).length === 0 ? (
+      {items?.length === 0 && !query.hasNextPage && Object.keys(search).length === 0 ? (
         <Empty title={s('empty')} icon={IconCalendarCheck}>
           {s('emptyHint')}
         </Empty>

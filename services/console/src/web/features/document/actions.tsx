@@ -7,7 +7,6 @@ import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { useQuery } from '@tanstack/react-query';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { localDateOf } from '../../api/user-time.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -15,7 +14,7 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
 import { ButtonLink } from '../../parts/links.tsx';
 import { SignerCheck } from '../../parts/signer-check.tsx';
-import { standingsQuery } from '../../parts/standings.tsx';
+import { standingsQuery, dayOf } from '../../parts/standings.tsx';
 import { useSettingsFields } from './settings.ts';
 
 type Props = { document: ControlledDocument; revision: DocumentRevision };
@@ -28,7 +27,8 @@ export const ConfirmReading = ({ document: { no }, revision: { number, title } }
   const me = useMe();
   const { data } = useQuery(standingsQuery({ item: no, person: me.id }));
   const [own] = data?.items ?? [];
-  if (own?.state === 'read' && own.record) return s('read.done', { date: localDateOf(own.record.date) });
+  if (own?.state === 'read' && own.record)
+    return s('read.done', { date: dayOf(own.record.date) });
   return own?.required && me.can('document.confirm') ? (
     <DialogButton
       variant="filled"

@@ -113,7 +113,7 @@ export const HealthChecksTab = () => {
   const run = can('health-check.write') ? <Run /> : null;
   return (
     <Stack gap="lg">
-      {checks.length === 0 ? (
+      {checks.length === 0 && !query.hasNextPage ? (
         <Empty title={s('empty')} icon={IconClipboardCheck} action={run}>
           {s(customer === undefined ? 'empty.vendor' : 'empty.customer')}
         </Empty>

@@ -7,7 +7,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { firstPage } from '../../api/paging.ts';
+import { fetchAllPages } from '../../api/paging.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind, type Json } from '../../parts/form/bind.ts';
 import type { Field } from '../../parts/form/fields.ts';
@@ -37,10 +37,9 @@ export const FromSheets = ({ onDraft }: { onDraft: (text: string) => void }) => 
   const sending = useSending();
   const runs = useQuery({
     queryKey: ['migrations', 'earlier'],
-    queryFn: () => api.get('/v1/migrations', { query: firstPage }),
+    queryFn: () => fetchAllPages((page) => api.get('/v1/migrations', { query: page })),
   });
-  const earlier =
-    runs.data?.items.filter(({ terms, outcome }) => terms.loadOnly && outcome !== 'aborted') ?? [];
+  const earlier = runs.data?.filter(({ terms, outcome }) => terms.loadOnly && outcome !== 'aborted') ?? [];
   const others = (some: readonly File[]): File[] =>
     files.filter(({ name }) => some.every((one) => one.name !== name));
   const drop = () => (

@@ -49,7 +49,7 @@ export const useHeldRows = (no: string, query: Query<'get', '/v1/migrations/{no}
     fetchPage: (position, signal) =>
       api.get('/v1/migrations/{no}/quarantine', {
         params: { no },
-        query: { ...query, limit: 25, ...position },
+        query: { ...query, limit: 100, ...position },
         signal,
       }),
     staleTime: 60_000,

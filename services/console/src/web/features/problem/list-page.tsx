@@ -100,7 +100,7 @@ export const ProblemsPage = () => {
           </>
         }
       />
-      {query.data?.items.length === 0 ? (
+      {query.data?.items.length === 0 && !query.hasNextPage ? (
         <Empty icon={IconZoomQuestion} title={s('empty')}>
           {s(customer === undefined ? 'emptyHint' : 'emptyForCustomer')}
         </Empty>
