@@ -17,6 +17,7 @@ import { recordBounce } from './bounce.ts';
 import { type Decision, decide } from './decide.ts';
 import { type InboundDeps, isRefusal, senderScope, vendorScope } from './deps.ts';
 import { escalate } from './escalate.ts';
+import { withoutForeignText } from './foreign-text.ts';
 import { newContentOf } from './new-content.ts';
 import type { ReplyAudience } from './staff-audience.ts';
 import { noteStaffMail, postStaffReply } from './staff-message.ts';
@@ -26,7 +27,6 @@ import { findThread } from './thread.ts';
 import { appendTo, openFrom } from './to-ticket.ts';
 import { answerTriagePage } from './triage-page-reply.ts';
 import { urgencyOf } from './urgency.ts';
-import { withoutForeignText } from './foreign-text.ts';
 
 type Done = InboundResult & { answers?: Delivery[]; posted?: ReplyAudience };
 

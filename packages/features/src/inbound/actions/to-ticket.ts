@@ -115,10 +115,12 @@ export const openFrom = async (
   const { locale } = customer;
   // The customer sees only the subject of a colleague's mail, unless the agent wrote a description.
   const description = message.adoption?.text;
-  const shown = staff ? { ...message, text: description ?? '', quoted: '', attachments: [], cc: [] } : message;
+  const shown = staff
+    ? { ...message, text: description ?? '', quoted: '', attachments: [], cc: [] }
+    : message;
   const ticket = await open(deps, shown, opening, customer);
   if (staff && (description === undefined || message.attachments.length > 0))
- await noteStaffMail(deps, message, ticket, staff);
+    await noteStaffMail(deps, message, ticket, staff);
   await noteForward(deps, message, ticket, locale);
   if (similar.length > 0) {
     const text = mailMessages(locale)('inbound.similar', { numbers: similar.join(', ') });

@@ -197,7 +197,10 @@ test("a reply to all that is adopted for another customer leaves the first one's
 
 test.each([
   ['marked', 'On Monday, Support wrote:\n> the secret note\n\na new question'],
-  ['unmarked', 'a new question\n\n-----Original Message-----\nFrom: Support\nSent: Monday\n\nthe secret note\n> 3 days'],
+  [
+    'unmarked',
+    'a new question\n\n-----Original Message-----\nFrom: Support\nSent: Monday\n\nthe secret note\n> 3 days',
+  ],
 ])('a reply that is adopted as a new ticket loses its %s quote, which may be a note', async (_, text) => {
   const { ticket: thread } = await box.receive({ subject: 'Labels' });
   const held = await box.receive({ address: 'private@example.org', thread, subject: 'Re: Labels', text });
@@ -210,7 +213,11 @@ test('after a refiling, a reply brings nothing from the first customer, who cann
   const cc = ['clerk@acme.example'];
   const { ticket: thread } = await box.receive({ subject: 'secret title', cc });
   const requester = { name: '赵强', email: 'zhao@bohai.example' };
-  const refiled = await box.li.post(`/tickets/${thread}/refile`, { site: 'bohai-tianjin', requester, messages: [] });
+  const refiled = await box.li.post(`/tickets/${thread}/refile`, {
+    site: 'bohai-tianjin',
+    requester,
+    messages: [],
+  });
   expect(refiled.status).toBe(200);
   const reply = { thread, subject: `Re: [${thread}] secret title` };
   for (const address of ['clerk@acme.example', 'wang.fang@acme.example'])

@@ -4,6 +4,8 @@ import type { Standing } from '@perennial/client/client';
 import { effectMethods, effectResults } from '@perennial/domain/people/training/rules';
 import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { isMet } from '@perennial/features/training/rules';
+import { dateText } from '@perennial/messages/format/time';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../api/client.ts';
 import { useNameOf } from '../api/directory.ts';
@@ -14,8 +16,6 @@ import { bind } from './form/bind.ts';
 import { choicesOf } from './form/choices.ts';
 import { DialogButton } from './form/dialog-button.tsx';
 import { Section } from './section.tsx';
-import { dateText } from '@perennial/messages/format/time';
-import { defaultTimeZone } from '@perennial/messages/format/zone';
 
 type Filter = { person?: string; item?: string; customer?: string; staff?: 'true'; date?: string };
 
@@ -26,7 +26,7 @@ export const standingsQuery = (query: Filter) =>
     staleTime: 0,
   });
 
-/** The API writes these instants in China's time, which is also that of due dates. */
+/** Due dates and training records are dated in the default time zone. */
 export const dayOf = (instant: string): string => dateText(instant, defaultTimeZone);
 
 const colors = {

@@ -14,7 +14,7 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
 import { ButtonLink } from '../../parts/links.tsx';
 import { SignerCheck } from '../../parts/signer-check.tsx';
-import { standingsQuery, dayOf } from '../../parts/standings.tsx';
+import { dayOf, standingsQuery } from '../../parts/standings.tsx';
 import { useSettingsFields } from './settings.ts';
 
 type Props = { document: ControlledDocument; revision: DocumentRevision };
@@ -27,8 +27,7 @@ export const ConfirmReading = ({ document: { no }, revision: { number, title } }
   const me = useMe();
   const { data } = useQuery(standingsQuery({ item: no, person: me.id }));
   const [own] = data?.items ?? [];
-  if (own?.state === 'read' && own.record)
-    return s('read.done', { date: dayOf(own.record.date) });
+  if (own?.state === 'read' && own.record) return s('read.done', { date: dayOf(own.record.date) });
   return own?.required && me.can('document.confirm') ? (
     <DialogButton
       variant="filled"

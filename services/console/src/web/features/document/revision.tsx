@@ -8,10 +8,10 @@ import { Suspense, useState } from 'react';
 import { useMessages } from '../../i18n/hooks.ts';
 import { Causes } from '../../parts/causes.tsx';
 import { Facts } from '../../parts/facts.tsx';
+import { dayOf } from '../../parts/standings.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { Markdown, TextDiff } from '../article/index.ts';
 import { documentQuery, revisionQuery } from './queries.ts';
-import { dayOf } from '../../parts/standings.tsx';
 
 const colors = {
   'draft': 'gray',
@@ -47,8 +47,7 @@ export const RevisionText = ({
   const { data: before } = useQuery({ ...revisionQuery(no, earlier?.number ?? 0), enabled: compares });
   if (!data) return error ? <Failed error={error} /> : <Loading />;
   const { text = '', file, language, destruction } = data;
-  if (destruction)
-    return <Text size="sm">{r('destroyed', { date: dayOf(destruction.at) })}</Text>;
+  if (destruction) return <Text size="sm">{r('destroyed', { date: dayOf(destruction.at) })}</Text>;
   if (file)
     return (
       <Group>
