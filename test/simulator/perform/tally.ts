@@ -55,6 +55,9 @@ export const ticketOf = async (world: World, vendor: Vendor, no: string): Promis
   return ticket;
 };
 
+const mayBeAbout = ({ tickets }: Marker, customer: string): boolean =>
+  tickets.length === 0 || tickets.flatMap(withSuccessors).some((one) => one.customer === customer);
+
 /** Staff have put a waiting message on a ticket of their choice. Its subject may be the title of another of that customer's tickets. */
 export const tallyAdoption = async (
   world: World,
@@ -68,15 +71,16 @@ export const tallyAdoption = async (
     writer.linkedTo = personWith(world, textAt(sender, 'email') ?? '');
   const ticket = await ticketOf(world, vendor, textAt(message, 'ticket') ?? '');
   if (!ticket) return;
-  for (const address of addressesIn(message)) ticket.addresses.add(address);
   const isReply = textAt(message, 'subject')?.startsWith('Re: ');
   if (isReply && textAt(message, 'outcome') === 'opened') ticket.isFollowUp = true;
-  for (const word of markersIn(`${textAt(message, 'subject')} ${JSON.stringify(typed)}`)) {
-    const marker = world.markers.get(word);
-    const customers = marker?.tickets.flatMap(withSuccessors).map(({ customer }) => customer) ?? [];
-    const isForeign = customers.length > 0 && !customers.includes(ticket.customer);
-    if (marker && !isForeign) marker.tickets = [...marker.tickets, ticket];
-  }
+  const markers = markersIn(`${textAt(message, 'subject')} ${JSON.stringify(typed)}`).flatMap(
+    (word) => world.markers.get(word) ?? [],
+  );
+  const own = markers.filter((marker) => mayBeAbout(marker, ticket.customer));
+  for (const marker of own) marker.tickets = [...marker.tickets, ticket];
+  // The Cc of a reply to another customer's ticket names that customer's people.
+  const readers = own.length < markers.length ? [from ?? '', sender ?? ''] : message;
+  for (const address of addressesIn(readers)) ticket.addresses.add(address);
 };
 
 const conversation = ['reply', 'updates', 'messages', 'answer', 'record-customer-message'];
