@@ -16,6 +16,4 @@ export type UseCaseDeps = {
   ) => Promise<unknown>;
   now: () => number;
   logger: Logger;
-  /** Called after a workflow start was stored, so that a relay in this process need not wait for its next poll. */
-  wake: () => void;
 };

@@ -243,6 +243,6 @@ export const pollSettings = {
     .max(2_000, pauseRule)
     .default(0)
     .describe(
-      'The least pause between two looks for new work, up to 2000. With 0 it is 250 to 500 ms. A longer pause saves CPU on a small machine, and delays notifications, monitors and search by as much.',
+      'The least pause between two polls of a queue, up to 2000. With 0 it is 250 to 500 ms. It applies only while the change stream that wakes the queues is down.',
     ),
 };

@@ -71,5 +71,5 @@ export const watchStore = (logger: Logger, store: WatchedStore): void => {
   };
   void keepChecking(logger, store.checkFormat, 5_000);
   void keepChecking(logger, store.followMasterKey, 5_000, 0);
-  void keepChecking(logger, unlock, 2_000);
+  void keepChecking(logger, unlock, 5_000);
 };

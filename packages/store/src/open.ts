@@ -64,6 +64,7 @@ import { pagingRepository } from './paging/repository.ts';
 import { periodicRepository } from './periodic/repository.ts';
 import type { PlatformStore, StoreOptions } from './ports.ts';
 import { quarterlyReportRepository } from './quarterly-report/repository.ts';
+import { queueRepository } from './queue/repository.ts';
 import { recalculationRepository } from './recalculation/repository.ts';
 import { type AnyRecordTypes, type RepositoriesOf, recordRepositories } from './record/repository.ts';
 import { registerRepository } from './register/repository.ts';
@@ -164,6 +165,7 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     tickets: guarded(tickets),
     ticketImports: guarded(ticketImportRepository(context)),
     search: guarded(searchRepository(context)),
+    queues: queueRepository(db, context),
     starts: guarded(startOutbox(context)),
     notices: guarded(noticeRepository(context)),
     deliveries: guarded(deliveryRepository(context)),

@@ -55,6 +55,7 @@ import type { OversightRepository } from './oversight/port.ts';
 import type { PagingRepository } from './paging/repository.ts';
 import type { PeriodicRepository } from './periodic/repository.ts';
 import type { QuarterlyReportRepository } from './quarterly-report/port.ts';
+import type { QueueRepository } from './queue/repository.ts';
 import type { RecalculationRepository } from './recalculation/port.ts';
 import type { RegisterRepository } from './register/port.ts';
 import type { ArtefactRepository, ReleaseRepository } from './release/port.ts';
@@ -224,6 +225,7 @@ export interface PlatformStore {
   erasures: ErasureRepository;
   secrets: SecretRepository;
   jobs: JobOutbox;
+  queues: QueueRepository;
   draws: Draws;
   checkSets: CheckSetRepository;
   calls: CallRepository;

@@ -17,7 +17,7 @@ import { sendOnce } from '@perennial/features/recovery/send-once';
 import { runWatchdog } from '@perennial/features/recovery/watchdog/watchdog';
 import { intakeWork } from '@perennial/features/registry/intake';
 import { ticketCommander } from '@perennial/features/ticket/actions/commander';
-import { kfSyncWork } from '@perennial/features/wecom/actions/kf-sync';
+import { runKfSync } from '@perennial/features/wecom/actions/kf-sync';
 import { openPrinter } from '@perennial/report-layout/page/printer';
 import { createLogger } from '@perennial/service-kit/logger';
 import { poll, setPollPause } from '@perennial/service-kit/poll';
@@ -85,6 +85,7 @@ await checkAtStart(logger, {
 watchStore(logger, store);
 const relay = runRelay({
   starts: store.starts,
+  queues: store.queues,
   start: startRow(client, env.INTAKE_URL, { heartbeatMs: env.MIGRATION_HEARTBEAT_MS, displayOf }),
   isTransient,
   now: Date.now,
@@ -98,6 +99,8 @@ const jobRelay = runJobRelay({
 });
 const indexer = poll({
   work: () => store.search.indexIfDue(),
+  wakeUps: store.queues.wakeUps('searchQueue'),
+  batchMs: 500,
   intervalMs: 500,
   onError: (err) => logger.warn({ err }, 'failed to update the search index; will retry'),
 });
@@ -168,7 +171,6 @@ const deps: IntakeOptions = {
     namespace,
     ...(env.TEMPORAL_UI_URL ? { temporalUi: env.TEMPORAL_UI_URL } : {}),
   },
-  wake: relay.wake,
   latestRun: async (workflowId) => (await inspectWorkflow(client, workflowId))?.runId,
   workers: () => listWorkers({ connection, namespace }),
   softChecks: { temporal: temporalCheck({ connection, namespace }) },
@@ -176,7 +178,8 @@ const deps: IntakeOptions = {
 const app = createIntake({ ...deps, demoDir });
 const moduleLoops = intakeWork.flatMap((work) => work.startLoop?.(deps) ?? []);
 const inbound = poll({
-  work: () => drainInbound(deps),
+  work: () => drainInbound(deps).then(() => store.queues.dueInMs('inbound')),
+  wakeUps: store.queues.wakeUps('inbound'),
   intervalMs: 250,
   onError: (err) => logger.warn({ err }, 'failed to read the inbound queue; will retry'),
 });
@@ -197,11 +200,7 @@ const watchdog =
         logger,
       })
     : undefined;
-const kfSync = poll({
-  work: kfSyncWork({ ...deps, api: wecomApi(env.PERENNIAL_WEBHOOK_ALLOW), holder: randomUUID() }),
-  intervalMs: 500,
-  onError: (err) => logger.warn({ err }, 'failed to read which WeChat accounts have messages; will retry'),
-});
+const kfSync = runKfSync({ ...deps, api: wecomApi(env.PERENNIAL_WEBHOOK_ALLOW), holder: randomUUID() });
 // Rows of an earlier release; what fails is tried again at the next start, and such rows are read meanwhile.
 store.webhooks.sealClear().then(
   (sealed) => sealed > 0 && logger.info({ sealed }, 'encrypted the plain-text secrets of webhooks'),

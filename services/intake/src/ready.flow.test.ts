@@ -99,7 +99,6 @@ test('without a store it is not ready; its other figures are still there, these 
     now: () => morning,
     logger: createLogger('intake', 'silent'),
     urls: { self: 'http://intake', console: 'http://intake', namespace: 'default' },
-    wake: () => {},
     softChecks: { temporal: temporalCheck(temporal) },
   });
   const response = await app.request('/readyz');

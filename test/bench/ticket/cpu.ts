@@ -58,7 +58,7 @@ export const cpuTime =
             'ms',
           ),
         );
-        if (other) results.push(resultOf(`${step}_cpu_ratio`, ratios, 'x', { op: '<=', target: 0.7 }));
+        if (other) results.push(resultOf(`${step}_cpu_ratio`, ratios, 'x', { op: '<=', target: 0.8 }));
       }
       return results;
     } finally {

@@ -5,6 +5,7 @@ import { cpuTime } from './cpu.ts';
 import { evidence } from './evidence.ts';
 import { intakeRates } from './intake-rates.ts';
 import { lifecycle } from './lifecycle.ts';
+import { operationCounts } from './operations.ts';
 import { previewLatency } from './preview.ts';
 import { projectionLag } from './projection-lag.ts';
 import { replyLatency } from './reply.ts';
@@ -17,6 +18,7 @@ export const ticketCases = (against?: string): Record<string, Part<World>> => ({
   reply: replyLatency(against),
   preview: previewLatency,
   cpu: cpuTime(against),
+  operations: operationCounts(against),
   intake: intakeRates,
   lifecycle,
   projection: projectionLag,

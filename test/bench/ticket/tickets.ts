@@ -76,7 +76,11 @@ export const post = async (
   return ticketWorkflowId('demo-vendor', no);
 };
 
-export const reply = async (world: World, workflowId: string, message: string): Promise<void> => {
+export const reply = async (
+  world: Pick<World, 'intake' | 'key'>,
+  workflowId: string,
+  message: string,
+): Promise<void> => {
   const no = workflowId.split('/').at(-1);
   const response = await fetch(`${world.intake}/v1/tickets/${no}/updates`, {
     method: 'POST',

@@ -55,7 +55,7 @@ beforeAll(async () => {
   stack = await startStack({
     services: ['intake', 'worker'],
     disposable: true,
-    serviceEnv: { POLL_PAUSE_MS: '0', PERENNIAL_SITE_ALLOW: `${erpAddress},${prometheus}` },
+    serviceEnv: { PERENNIAL_SITE_ALLOW: `${erpAddress},${prometheus}` },
     seed: async ({ mongodb, intake }) => {
       const store = openStore({ uri: mongodb });
       const seeded = {

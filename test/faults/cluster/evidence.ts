@@ -11,7 +11,13 @@ import { replayAll } from './replay.ts';
 import type { Cluster } from './start.ts';
 import { until } from './until.ts';
 
-type Sources = { cluster: Cluster; load: Load; webhookIds: Set<string>; responseMs: number; key: string };
+type Sources = {
+  cluster: Cluster;
+  load: Load;
+  webhookIds: ReadonlySet<string>;
+  responseMs: number;
+  key: string;
+};
 
 const isSettled = async (db: Db, breaches: number): Promise<boolean> => {
   const count = (name: string, filter: object) => db.collection(name).countDocuments(filter);

@@ -12,7 +12,7 @@ import { memberNames } from './replica-set.ts';
 import { type Cluster, portOf } from './start.ts';
 import { until } from './until.ts';
 
-export type Scene = { cluster: Cluster; load: Load };
+export type Scene = { cluster: Cluster; load: Load; webhookIds: ReadonlySet<string> };
 
 /** Resolves when the fault is over. If it caused an election, returns its instant. */
 type Fault = (scene: Scene) => Promise<number> | Promise<void>;
@@ -68,6 +68,32 @@ export const restartWorkers = async (scene: Scene): Promise<void> => {
 const killPrimary: Fault = async (scene) => {
   await kill((await primaryOf(scene.cluster)).name)(scene);
   return (await primaryOf(scene.cluster)).electedAt;
+};
+
+/** Far less than the 20 s after which a queue that is not woken looks by itself. */
+const maxWebhookMs = 3_000;
+
+/** No request follows the election until the change streams have had time to resume. */
+const electWhileIdle: Fault = async (scene) => {
+  const { cluster, load, webhookIds } = scene;
+  load.factor = 0;
+  await load.caughtUp();
+  await wait(5_000);
+  await killPrimary(scene);
+  await untilReady(cluster);
+  await wait(5_000);
+  for (let i = 0; i < 3; i += 1) {
+    const no = await load.openIdle();
+    const sentAt = Date.now();
+    await until(
+      'both webhooks',
+      () => [...webhookIds].filter((id) => id.includes(`/${no}/`)).length >= 2,
+      20,
+    );
+    const tookMs = Date.now() - sentAt;
+    if (tookMs > maxWebhookMs) throw new Error(`After an election, the webhooks of ${no} took ${tookMs} ms`);
+  }
+  load.factor = 1;
 };
 
 /** The old primary stays frozen until service has resumed without it. */
@@ -147,6 +173,7 @@ const crashPostgres: Fault = ({ cluster }) => cluster.postgres.crash();
 /** Run one at a time, so that each one's recovery can be measured. */
 export const scenarios: Record<string, Fault> = {
   'kill the primary': killPrimary,
+  'kill the primary of idle queues': electWhileIdle,
   'pause the primary': pausePrimary,
   'fill the primary’s disk': fillDisk,
   'kill the history service': kill('temporal-history'),

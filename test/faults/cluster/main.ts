@@ -103,16 +103,13 @@ const run = async (): Promise<string[]> => {
     const { keys, administratorKey } = await seedForFaults(store, cluster.masterKey, receiver);
     const addresses = cluster.replicas.flatMap((replica) => [replica.intake, replica.console]);
     const load = startLoad(addresses, keys.agent, seeded(seed));
-    const scene = { cluster, load };
+    const scene = { cluster, load, webhookIds: receiver.ids };
     await wait(10_000);
     const missed: string[] = [];
     for (let round = 0; round < rounds; round += 1) missed.push(...(await runScenarios(scene)));
     if (kills > 0) await runKills(scene);
     await load.stop();
-    const evidence = await collectEvidence(
-      { ...scene, webhookIds: receiver.ids, responseMs, key: administratorKey },
-      say,
-    );
+    const evidence = await collectEvidence({ ...scene, responseMs, key: administratorKey }, say);
     const { acks, tickets, bookings, audited, refusals } = evidence;
     const statuses = [...Map.groupBy(refusals, ({ status }) => status)].map(
       ([status, all]) => `${all.length} x ${status}`,

@@ -137,7 +137,7 @@ describe.skipIf(missing)(titled('the site agent on Windows'), () => {
     await approve(world, plan);
     const now = () => world.clock.now;
     const content = { ...(await wantedChecks(store, scope, site)), collectors };
-    const { no } = await proposeCheckSet({ store, now, wake: () => {} }, scope, site, content);
+    const { no } = await proposeCheckSet({ store, now }, scope, site, content);
     const asked = await store.approvals.get(scope, `${no}.checks.1`);
     const record = { ...asked, state: 'approved', rev: asked.rev + 1 };
     await store.approvals.flush({ workflowId: 'w', runId: 'r', record, events: [], deliveries: [] });

@@ -39,7 +39,6 @@ beforeAll(async () => {
     now: Date.now,
     logger: createLogger('intake', 'silent'),
     urls: { self: 'http://intake', namespace, temporalUi: 'http://ui' },
-    wake: () => undefined,
   });
   const { record, terms } = aTicket({ level: 'P1' });
   const about = { ...record, title: 'lot 8812 of Mrs Ouyang is missing' };

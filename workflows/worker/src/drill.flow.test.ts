@@ -27,7 +27,7 @@ describe.skipIf(!canRunBackupSite())('a drill', { timeout: 120_000 }, () => {
     pg = await startBackupSite();
     world = await startFlowWorld('drill', { siteFolders: [{ target: pg.target.folder }] });
     store = world.store;
-    deps = { store, now: Date.now, wake: () => {} };
+    deps = { store, now: Date.now };
     const put = (name, row) => store.registers.put(scope, name, [registers[name].parse(row)], undefined);
     await put('customers', { id: 'acme', name: 'Acme' });
     await put('people', { id: 'li', name: 'Li' });

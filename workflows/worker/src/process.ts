@@ -106,8 +106,6 @@ export const runProcess = async (
     logger,
     now: Date.now,
     command: ticketCommander(client, store),
-    // The relay runs in intake and finds new starts at its next poll.
-    wake: () => {},
   };
   const loops = modules.flatMap((work) => work.startLoop?.(loopDeps) ?? []);
   const running = Promise.all(workers.map((worker) => worker.run()));

@@ -5,7 +5,7 @@ import type { ApprovalDraft, ApprovalOutcome, RequestOptions } from '@perennial/
 import type { PlatformStore } from '@perennial/store/ports';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 
-export type SignatureDeps = { store: Pick<PlatformStore, 'approvals'>; wake: () => void };
+export type SignatureDeps = { store: Pick<PlatformStore, 'approvals'> };
 
 type Options = Pick<RequestOptions, 'onCreated'> & {
   /**
@@ -17,7 +17,7 @@ type Options = Pick<RequestOptions, 'onCreated'> & {
 
 /** Stores the approval and queues its workflow. The outcome is `open` while an earlier approval of the gate is open. */
 export const requestSignature = async (
-  { store, wake }: SignatureDeps,
+  { store }: SignatureDeps,
   scope: Scope,
   draft: ApprovalDraft,
   { idempotency, onCreated }: Options = {},
@@ -26,12 +26,10 @@ export const requestSignature = async (
   // Idempotency keys expire, and earlier releases requested some approvals without one.
   const known = idempotency === 'hash' ? await approvalFor(store, draft) : undefined;
   if (known) return { kind: 'repeated', record: known };
-  const outcome = await store.approvals.request(scope, draft, {
+  return store.approvals.request(scope, draft, {
     workflowIdOf: (no) => approvalWorkflowId(tenant, no),
     request:
       idempotency === 'hash' ? { key: `${subject.id}/${record.hash}`, bodyHash: record.hash } : idempotency,
     onCreated,
   });
-  if ('record' in outcome) wake();
-  return outcome;
 };

@@ -130,7 +130,6 @@ describe('to know the hash of a file is not to own it', () => {
   const state = async () => ({
     tickets: (await world.as('agent', 'GET', '/v1/tickets?limit=200')).json.items.length,
     starts: await world.store.starts.oldestAgeMs(world.clock.now),
-    wakes: world.wakes.count,
   });
   let sha256: string;
   beforeAll(async () => {

@@ -40,7 +40,6 @@ export const routes: Routes = (app, deps) => {
       const { scope } = c.var;
       const { record } = await findTicket(store, scope, c.req.param('no'));
       await collectOnRequest(deps, scope, record);
-      deps.wake();
       return respond(await evidenceOf(deps, scope, record, localeOf(c)));
     },
   });

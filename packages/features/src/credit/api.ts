@@ -105,7 +105,7 @@ const announce = async (
 
 const commandRoute =
   (name: CreditCommandName): Routes =>
-  (app, { store, wake, now, urls }) => {
+  (app, { store, now, urls }) => {
     route(app, {
       method: 'post',
       path: `/v1/credits/:id/${name}`,
@@ -136,7 +136,7 @@ const commandRoute =
           if ('refused' in outcome) throw creditRefusal(outcome.refused, found.credit, command);
           if (request)
             await store.tickets.claimKey(scope, `credit/${id}/${request.key}`, request.bodyHash, id);
-          const approval = await requestConcession({ store, wake }, scope, creditConcession(found, command));
+          const approval = await requestConcession({ store }, scope, creditConcession(found, command));
           return respond({ ...creditDetail(found, scope), approval }, 202);
         }
         const record = await store.credits.decide(scope, id, command, request);

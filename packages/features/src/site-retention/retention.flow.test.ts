@@ -49,7 +49,6 @@ const openSite = async (kind) => {
     store,
     connectors,
     now: () => morning,
-    wake: () => {},
     logger: createLogger('worker', 'silent'),
   };
   const get = async (path) => (await world.as('lead', 'GET', `/v1/${path}`)).json;

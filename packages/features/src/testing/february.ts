@@ -47,7 +47,7 @@ export const openFebruary = async (more?: Parameters<typeof openSigners>[0]) => 
     const challenge = await post(`approvals/${approval}/challenge`, {}, as);
     return post(`approvals/${approval}/sign`, signers.answerTo(challenge, as), as);
   };
-  const deps = { store, now: () => world.clock.now, wake: () => {}, consoleUrl: '' };
+  const deps = { store, now: () => world.clock.now, consoleUrl: '' };
   /** Takes an annual review through its current approval, as its workflow would. */
   const signed = async (review, people) => {
     const wanted = approvalOf(review);

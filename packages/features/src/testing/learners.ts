@@ -107,7 +107,7 @@ export const openLearners = async () => {
     },
   };
   const sweep = async () => {
-    const deps = { store, now: () => clock.now, wake: () => {}, logger, consoleUrl: 'http://intake' };
+    const deps = { store, now: () => clock.now, logger, consoleUrl: 'http://intake' };
     await sweepTraining(deps);
     await sweepSurveys(deps);
   };

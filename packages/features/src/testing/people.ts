@@ -110,7 +110,6 @@ export const openPeople = async (
       logger: createLogger('intake', 'silent'),
       urls: { self, console: self, namespace: 'default', temporalUi },
       latestRun: async (workflowId) => (workflowId.endsWith('-1001') ? 'run-2' : undefined),
-      wake: () => {},
       webhookAllow: allow,
       demoDir,
     }),

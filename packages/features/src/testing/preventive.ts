@@ -28,7 +28,6 @@ export const openPreventive = async (clauses = {}, more?) => {
     deps: {
       store,
       now: () => clock.now,
-      wake: () => {},
       logger: createLogger('test', 'silent'),
       consoleUrl: 'http://console',
       command: (workflowId, envelope) => flow.answer({ workflowId, envelope }),

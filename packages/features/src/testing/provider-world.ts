@@ -26,7 +26,6 @@ export const openProviderWorld = async (channelTestMs = 0) => {
     store,
     now,
     logger: createLogger('intake', 'silent'),
-    wake: () => {},
     command: (workflowId, envelope) => world.flow.answer({ workflowId, envelope }),
   };
   const addPerson = async (id: string, more: object, role?: Role): Promise<void> => {

@@ -72,7 +72,6 @@ export type World = {
   given: Given[];
   /** What the workflow side answers next; by default the stored record. */
   flow: { answer: (given: Given) => Promise<TicketRecord> };
-  wakes: { count: number };
   /** What Temporal says when asked whether it is there; by default that it is. */
   temporal: { check: Check };
   as: (caller: Caller | undefined, method: string, path: string, call?: Call) => Promise<Reply>;
@@ -113,7 +112,6 @@ export const openWorld = async (
   for (const tenant of ['north', 'south']) await seedTenant(store, tenant);
   const secrets = await keysFor(store, morning);
   const given: Given[] = [];
-  const wakes = { count: 0 };
   const temporal: World['temporal'] = { check: async () => {} };
   const scopeOf = (caller: Caller): Scope => {
     const { tenant, ...grant } = grants[caller];
@@ -148,9 +146,6 @@ export const openWorld = async (
         namespace: 'default',
         temporalUi: 'http://ui',
       },
-      wake: () => {
-        wakes.count += 1;
-      },
       softChecks: { temporal: () => temporal.check() },
     }),
   );
@@ -183,7 +178,6 @@ export const openWorld = async (
     secrets,
     given,
     flow,
-    wakes,
     temporal,
     as,
     scopeOf,

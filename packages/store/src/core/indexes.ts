@@ -74,7 +74,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   appliedCommands: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   stalls: [[{ obstacle: 1 }, { sparse: true }]],
   suspects: [[{ at: 1 }, { expireAfterSeconds: 86_400 }]],
-  starts: [[{ state: 1, createdAt: 1 }], [fairQueue]],
+  starts: [[{ state: 1, createdAt: 1 }], [{ state: 1, dueAt: 1 }], [fairQueue]],
   notices: [[{ state: 1, dueAt: 1 }], [fairQueue]],
   deliveries: [
     [{ state: 1, dueAt: 1 }],

@@ -2,7 +2,6 @@ import { bareDatabase } from '@perennial/testkit/stack/fresh';
 import { expect, onTestFinished, test } from 'vitest';
 import { openClient } from './client.ts';
 import { leaseRowsFairly } from './queue.ts';
-import { transactor } from './transaction.ts';
 
 /** `counts`: rows per tenant. The rows of the first tenant are the oldest. */
 const queueOf = async (counts: Record<string, number>) => {
@@ -15,7 +14,7 @@ const queueOf = async (counts: Record<string, number>) => {
       .map((row, dueAt) => ({ ...row, state: 'queued', dueAt })),
   );
   return async (now: number, limit: number) =>
-    (await leaseRowsFairly(rows, transactor(client), now, 1_000, limit)).map(({ _id }) => _id);
+    (await leaseRowsFairly(rows, now, 1_000, limit)).map(({ _id }) => _id);
 };
 
 test('a tenant’s row does not wait behind another tenant’s backlog', async () => {

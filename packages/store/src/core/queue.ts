@@ -2,53 +2,67 @@
  * An at-least-once queue on a collection. A row is leased, then completed, retried or dead-lettered. An expired lease
  * makes it due again.
  */
+import { randomUUID } from 'node:crypto';
 import type { mongo } from 'mongoose';
-import type { Session, Transact } from './transaction.ts';
 
 type QueueRow = { _id: string; state: string; dueAt: number };
 
 type AnyCollection<Row extends QueueRow> = mongo.Collection<Row>;
 
-const oldest = <Row extends QueueRow>(
-  collection: AnyCollection<Row>,
-  session: Session,
-  filter: mongo.Filter<Row>,
-  limit: number,
-  firstBy: Record<string, 1> = {},
-): Promise<mongo.WithId<Row>[]> =>
-  collection
-    .find(filter, { session })
-    .sort({ ...firstBy, dueAt: 1, _id: 1 })
-    .limit(limit)
-    .toArray();
+const dueRows = <Row extends QueueRow>(now: number, only: mongo.Filter<Row> = {}): mongo.Filter<Row> =>
+  ({ ...only, state: 'queued', dueAt: { $lte: now } }) as mongo.Filter<Row>;
 
-const postpone = async <Row extends QueueRow>(
+/** Returns those of `rows` that no other consumer has leased since they were read. */
+const lease = async <Row extends QueueRow>(
   collection: AnyCollection<Row>,
-  session: Session,
   rows: mongo.WithId<Row>[],
-  dueAt: number,
+  now: number,
+  leaseMs: number,
 ): Promise<mongo.WithId<Row>[]> => {
-  const update = { $set: { dueAt } as mongo.MatchKeysAndValues<Row> };
-  if (rows.length > 0)
-    await collection.updateMany(byId<Row>({ $in: rows.map(({ _id }) => _id) }), update, { session });
-  return rows;
+  if (rows.length === 0) return [];
+  const [ids, leaseId] = [byId<Row>({ $in: rows.map(({ _id }) => _id) }), randomUUID()];
+  const $set = { dueAt: now + leaseMs, leaseId } as unknown as mongo.MatchKeysAndValues<Row>;
+  const { modifiedCount } = await collection.updateMany(dueRows(now, ids), { $set });
+  if (modifiedCount === rows.length) return rows;
+  const leased: unknown[] = await collection.distinct('_id', { ...ids, leaseId });
+  return rows.filter(({ _id }) => leased.includes(_id));
 };
 
 /** Leases up to `limit` due rows for `leaseMs`. Two consumers never hold the same row. */
 export const leaseRows = async <Row extends QueueRow>(
   collection: AnyCollection<Row>,
-  transact: Transact,
   now: number,
   leaseMs: number,
   limit: number,
-  only: mongo.Filter<Row> = {},
+  only?: mongo.Filter<Row>,
 ): Promise<mongo.WithId<Row>[]> => {
-  // Checks without a transaction first, because the queue is usually empty.
-  const due = { ...only, state: 'queued', dueAt: { $lte: now } } as mongo.Filter<Row>;
-  if (!(await collection.findOne(due))) return [];
-  return transact(async (session) => {
-    return postpone(collection, session, await oldest(collection, session, due, limit), now + leaseMs);
-  });
+  const oldest = await collection.find(dueRows(now, only)).sort({ dueAt: 1, _id: 1 }).limit(limit).toArray();
+  const leased = await lease(collection, oldest, now, leaseMs);
+  // Another consumer was faster, and more rows may be due.
+  return leased.length === 0 && oldest.length > 0 ? leaseRows(collection, now, leaseMs, limit, only) : leased;
+};
+
+/** Each tenant's share of `limit`, in turns: everybody's first row, then everybody's second, and so on. */
+const takeTurns = async <Row extends QueueRow>(
+  collection: AnyCollection<Row>,
+  due: mongo.Filter<Row>,
+  limit: number,
+  firstBy: Record<string, 1> = {},
+): Promise<mongo.WithId<Row>[]> => {
+  const waiting: unknown[] = await collection.distinct('tenant', due);
+  // With more tenants than rows in a lease, none of them may always be left out.
+  const first = Math.floor(Math.random() * waiting.length);
+  const tenants = [...waiting.slice(first), ...waiting.slice(0, first)].slice(0, limit);
+  const turns: mongo.WithId<Row>[][] = Array.from({ length: limit }, () => []);
+  for (const tenant of tenants) {
+    const rows = await collection
+      .find({ ...due, tenant })
+      .sort({ ...firstBy, dueAt: 1, _id: 1 })
+      .limit(Math.floor(limit / tenants.length))
+      .toArray();
+    for (const [turn, row] of rows.entries()) turns[turn]?.push(row);
+  }
+  return turns.flat();
 };
 
 /**
@@ -57,28 +71,19 @@ export const leaseRows = async <Row extends QueueRow>(
  */
 export const leaseRowsFairly = async <Row extends QueueRow & { tenant: string }>(
   collection: AnyCollection<Row>,
-  transact: Transact,
   now: number,
   leaseMs: number,
   limit: number,
-  { only, firstBy }: { only?: mongo.Filter<Row>; firstBy?: Record<string, 1> } = {},
+  order: { only?: mongo.Filter<Row>; firstBy?: Record<string, 1> } = {},
 ): Promise<mongo.WithId<Row>[]> => {
-  const due = { ...only, state: 'queued', dueAt: { $lte: now } } as mongo.Filter<Row>;
-  const waiting: unknown[] = await collection.distinct('tenant', due);
-  if (waiting.length === 0) return [];
-  // With more tenants than rows in a lease, none of them may always be left out.
-  const first = Math.floor(Math.random() * waiting.length);
-  const tenants = [...waiting.slice(first), ...waiting.slice(0, first)].slice(0, limit);
-  const share = Math.floor(limit / tenants.length);
-  return transact(async (session) => {
-    const turns: mongo.WithId<Row>[][] = Array.from({ length: share }, () => []);
-    for (const tenant of tenants)
-      for (const [turn, row] of (
-        await oldest(collection, session, { ...due, tenant }, share, firstBy)
-      ).entries())
-        turns[turn]?.push(row);
-    return postpone(collection, session, turns.flat(), now + leaseMs);
-  });
+  const due = dueRows(now, order.only);
+  const some = await collection.find(due).limit(2).toArray();
+  // Usually at most one row is due, and there is nothing to order.
+  const rows = some.length < 2 ? some : await takeTurns(collection, due, limit, order.firstBy);
+  const leased = await lease(collection, rows, now, leaseMs);
+  return leased.length === 0 && rows.length > 0
+    ? leaseRowsFairly(collection, now, leaseMs, limit, order)
+    : leased;
 };
 
 const byId = <Row extends QueueRow>(id: unknown): mongo.Filter<Row> => ({ _id: id }) as mongo.Filter<Row>;

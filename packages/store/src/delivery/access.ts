@@ -102,11 +102,9 @@ export const mayReceive = async (store: AccessStore, delivery: Delivery): Promis
   const { tenant, event, audience, recipient, ticket: about } = delivery;
   if (!isPersonalChannel(delivery.channel) || securityNotices.includes(event)) return true;
   const scope = vendorOf({ tenant, requestId: 'delivery-access' });
-  const [[person], ticket] = await Promise.all([
-    store.registers.people(scope, { ids: [recipient] }),
-    store.tickets.get(scope, about),
-  ]);
+  const ticket = await store.tickets.get(scope, about);
   if (ticket && customerAudiences.has(audience)) return followsTicket(store, scope, delivery, ticket.record);
+  const [person] = await store.registers.people(scope, { ids: [recipient] });
   if (!person) return !/^contact-\d+$/.test(recipient) || isListedContact(store, scope, delivery);
   if (!isStillRecipient(person, delivery)) return false;
   if (!ticket) return !(person.customer && (await isHiddenApproval(store, scope, about, person.customer)));

@@ -20,7 +20,7 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
       return (await rows.deliveries.findOne({ _id: { $in: ids } })) !== null;
     },
     async lease(at, leaseMs, limit) {
-      return (await leaseRowsFairly(rows.deliveries, transact, at, leaseMs, limit)).map(deliveryOf);
+      return (await leaseRowsFairly(rows.deliveries, at, leaseMs, limit)).map(deliveryOf);
     },
     async sent(id, at) {
       await rows.deliveries.updateOne(

@@ -66,7 +66,7 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
 
     find: async (tenant, draft) =>
       (await rows.inbound.findOne({ _id: newRow(tenant, draft, 0, 0)._id }))?.message,
-    lease: (limit) => leaseRows(rows.inbound, transact, now(), leaseMs, limit),
+    lease: (limit) => leaseRows(rows.inbound, now(), leaseMs, limit),
     async retry(message, dueAt) {
       await rows.inbound.updateOne(
         { _id: rowId(message), state: 'queued' },

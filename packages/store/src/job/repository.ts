@@ -19,7 +19,7 @@ export interface JobOutbox {
 
 export const jobOutbox = ({ rows, transact, now }: StoreContext): JobOutbox => ({
   async lease(at, leaseMs, limit, only) {
-    const leased = await leaseRowsFairly(rows.jobs, transact, at, leaseMs, limit, {
+    const leased = await leaseRowsFairly(rows.jobs, at, leaseMs, limit, {
       only: only ? { kind: only } : {},
       firstBy: { priority: 1 },
     });

@@ -5,7 +5,7 @@ import type { NoticeRepository } from '../ports.ts';
 
 export const noticeRepository = ({ rows, transact }: StoreContext): NoticeRepository => ({
   async lease(now, leaseMs, limit) {
-    const found = await leaseRowsFairly(rows.notices, transact, now, leaseMs, limit);
+    const found = await leaseRowsFairly(rows.notices, now, leaseMs, limit);
     return found.map(
       ({ _id, tenant, customer, workflowId, event, action, record, attempts, traceparent }) => ({
         id: _id,

@@ -88,7 +88,7 @@ export const runProgress = (store: StoreContext): Progress => {
         ]);
       }),
     async leaseItems(run, at, leaseMs, limit) {
-      const leased = await leaseRows(rows.runItems, transact, at, leaseMs, limit, {
+      const leased = await leaseRows(rows.runItems, at, leaseMs, limit, {
         tenant: run.tenant,
         run: run.id,
       });

@@ -12,15 +12,17 @@ export const paced = (
   rows: Collections,
   now: () => number,
   index: () => Promise<boolean>,
-): (() => Promise<boolean>) => {
+): (() => Promise<number>) => {
   let finishedAt = -Infinity;
   return async () => {
-    if (Math.abs(now() - finishedAt) < maxWaitMs) {
+    const sinceMs = Math.abs(now() - finishedAt);
+    if (sinceMs < maxWaitMs) {
       const waiting = await rows.searchQueue.find().limit(maxWaiting).toArray();
-      if (waiting.length < maxWaiting && waiting.every(({ at, purge }) => at > 0 && !purge)) return false;
+      if (waiting.length < maxWaiting && waiting.every(({ at, purge }) => at > 0 && !purge))
+        return waiting.length > 0 ? maxWaitMs - sinceMs : Infinity;
     }
     const hasMore = await index();
     finishedAt = hasMore ? -Infinity : now();
-    return hasMore;
+    return hasMore ? 0 : Infinity;
   };
 };

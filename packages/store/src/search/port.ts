@@ -37,8 +37,8 @@ export interface SearchRepository {
   synonyms(tenant: string): Promise<string[][]>;
   /** Does one step of indexing for each tenant that needs it. Returns whether more may be waiting. */
   index(): Promise<boolean>;
-  /** As `index`, but lets a few recent changes wait. */
-  indexIfDue(): Promise<boolean>;
+  /** As `index`, but lets a few recent changes wait. Returns the ms until it has more to do, or Infinity. */
+  indexIfDue(): Promise<number>;
   /** Whether the tenant has imported or older tickets that cannot be found yet. */
   isIndexing(tenant: string): Promise<boolean>;
 }

@@ -309,13 +309,15 @@ test('a change waits for others to share its segment, but not for long, and an e
   let now = 0;
   const index = paced(rows, () => now, store.search.index);
   const waitingAfterPass = async () => {
-    while (await index());
+    while ((await index()) === 0);
     return rows.searchQueue.countDocuments();
   };
   await waitingAfterPass();
   const { open } = vendor();
   await open('标签空白');
   expect(await waitingAfterPass()).toBe(1);
+  now += 1_000;
+  expect(await index()).toBe(maxWaitMs - 1_000);
   now += maxWaitMs;
   expect(await waitingAfterPass()).toBe(0);
   await open('标签错位');

@@ -16,7 +16,7 @@ import { StoreNotUsable } from './not-usable.ts';
  * 6: has the indexes by which tenants share the queues. 7: has product files and the data that upgrades compare,
  * queues all jobs in one outbox, and counts allowances and caps by each contract's own periods.
  * 8: has the watchdog's findings and the ids of applied commands. 9: has ledgers, opening positions and service plans.
- * 10: indexes ratings and refiled tickets, whose breaches earn no credits.
+ * 10: indexes ratings, due starts, and refiled tickets, whose breaches earn no credits.
  */
 export const storeFormat = 10;
 

@@ -15,7 +15,7 @@ const startOf = ({ _id, tenant, input, attempts, createdAt, traceparent }: Rows[
   ...(traceparent && { traceparent }),
 });
 
-export const startOutbox = ({ rows, transact }: StoreContext): StartOutbox => {
+export const startOutbox = ({ rows }: StoreContext): StartOutbox => {
   const anyBefore = async (instant: number): Promise<boolean> => {
     const found = await rows.starts.findOne(
       { state: 'queued', createdAt: { $lt: instant } },
@@ -55,7 +55,7 @@ export const startOutbox = ({ rows, transact }: StoreContext): StartOutbox => {
       );
     },
     async lease(now, leaseMs, limit) {
-      return (await leaseRowsFairly(rows.starts, transact, now, leaseMs, limit)).map(startOf);
+      return (await leaseRowsFairly(rows.starts, now, leaseMs, limit)).map(startOf);
     },
     async done(id) {
       await end(id);

@@ -80,6 +80,11 @@ const retiredWays: RetiredWay[] = [
     allowed: [/^services\/console\/src\/web\/api\/paging\.ts$/],
     rule: 'read a list in pages with usePagedList, and show it with PagedList or DataTable',
   },
+  {
+    pattern: /\.watch(<[^(]*>)?\((\[|pipeline)|\bwake: \(\) => /,
+    allowed: [/^packages\/(store\/src\/queue\/changes|service-kit\/src\/poll)\.ts$/],
+    rule: 'wake a loop by giving poll() the wakeUps of store.queues',
+  },
 ];
 
 /** Test tools, benchmarks and demos may do a job in their own way. */

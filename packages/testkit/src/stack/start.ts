@@ -25,7 +25,7 @@ export type TestStackOptions = {
   mail?: boolean;
   /** Server parameters of MongoDB, as `name=value`. */
   storeParameters?: readonly string[];
-  /** Saves CPU: the data is kept in memory where possible, and services poll and collect garbage less. Default false. */
+  /** Saves CPU: the data is kept in memory where possible, and services collect garbage less. Default false. */
   disposable?: boolean;
   /** Settings for the services on top of the addresses. */
   serviceEnv?: Record<string, string>;
@@ -63,12 +63,8 @@ const memoryFolder = (): string | undefined => {
   return bavail * bsize > 4 * 2 ** 30 ? `/dev/shm/perennial-test-${process.getuid?.()}` : undefined;
 };
 
-const savingCpu = {
-  // Idle services would take a third of a core.
-  env: { POLL_PAUSE_MS: '1000' },
-  // The services' own flags collect garbage often, to save memory.
-  nodeArgs: ['--max-semi-space-size=32', '--heap-growing-percent=200', '--no-parallel-scavenge'],
-};
+/** The services' own flags collect garbage often, to save memory. */
+const largerHeaps = ['--max-semi-space-size=32', '--heap-growing-percent=200', '--no-parallel-scavenge'];
 
 const chosen = (wanted: TestStackOptions['services'] = []): NodeProcess[] =>
   Array.isArray(wanted) ? all.filter((s) => wanted.includes(s.name)) : wanted ? all : [];
@@ -90,9 +86,9 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
   const services = chosen(options.services).map((one) => ({
     ...one,
     main: relative(root, programPath(one.main)),
-    nodeArgs: [...(one.nodeArgs ?? []), ...(options.disposable ? savingCpu.nodeArgs : [])],
+    nodeArgs: [...(one.nodeArgs ?? []), ...(options.disposable ? largerHeaps : [])],
   }));
-  const serviceEnv = { ...(options.disposable && savingCpu.env), ...options.serviceEnv };
+  const serviceEnv = { ...options.serviceEnv };
   const { seed } = options;
   const stack = await runStack({
     place: { root, dir, env: inherited(environment, remoteTemporal(environment) === undefined) },

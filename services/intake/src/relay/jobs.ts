@@ -27,7 +27,8 @@ export const relayJobsOnce = async ({ store, now, logger, start }: JobRelayDeps)
 
 export const runJobRelay = (deps: JobRelayDeps, intervalMs = 500): Poller =>
   poll({
-    work: async () => (await relayJobsOnce(deps)) > 0,
+    work: () => relayJobsOnce(deps).then(() => deps.store.queues.dueInMs('jobs')),
+    wakeUps: deps.store.queues.wakeUps('jobs'),
     intervalMs,
     onError: (err) => deps.logger.warn({ err }, 'failed to read the queued jobs; will retry'),
   });

@@ -38,14 +38,23 @@ const outbox = (ids: string[]) => {
 const world = (ids: string[], start: RelayDeps['start']) => {
   const { rows, starts } = outbox(ids);
   const clock = { now: 0 };
-  const deps: RelayDeps = {
+  const listeners = [];
+  const queues = {
+    wakeUps: () => (listener) => {
+      listeners.push(listener);
+      return { isLive: () => true, stop: async () => {} };
+    },
+    dueInMs: async () => Infinity,
+  };
+  const deps = {
     starts,
+    queues,
     start,
     isTransient: (e) => e instanceof Away,
     now: () => clock.now,
     logger: createLogger('relay', 'silent'),
   };
-  return { rows, clock, deps };
+  return { rows, clock, deps, listeners };
 };
 
 /** Turns for a virtual hour. */
@@ -130,7 +139,7 @@ test('a woken relay turns at once, and stops when told', async () => {
     createdAt: 0,
     dueAt: 0,
   });
-  relay.wake();
+  w.listeners[0].wake(0);
   await expect.poll(() => started).toEqual(['late']);
   await relay.stop();
 });

@@ -5,6 +5,7 @@ import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { inSpan, workflowIdAttribute } from '@perennial/service-kit/tracing';
 import type { StartOutbox, StartRow } from '@perennial/store/ports';
+import type { QueueRepository } from '@perennial/store/queue/repository';
 
 export type RelayDeps = {
   starts: StartOutbox;
@@ -63,9 +64,10 @@ export const relayOnce = async (
   return rows.length;
 };
 
-export const runRelay = (deps: RelayDeps, intervalMs = 250): Poller =>
+export const runRelay = (deps: RelayDeps & { queues: QueueRepository }, intervalMs = 250): Poller =>
   poll({
-    work: async (stopping) => (await relayOnce(deps, () => stopping.aborted)) > 0,
+    work: (stopping) => relayOnce(deps, () => stopping.aborted).then(() => deps.queues.dueInMs('starts')),
+    wakeUps: deps.queues.wakeUps('starts'),
     intervalMs,
     onError: (err) => deps.logger.warn({ err }, 'failed to read the start outbox; will retry'),
   });

@@ -169,6 +169,7 @@ const storeParts = () => ({
   notices: store.notices,
   registers: store.registers,
   contracts: store.contracts,
+  channels: store.channels,
   deliveries: store.deliveries,
 });
 

@@ -19,6 +19,7 @@ import type { DeliveryFailure } from '@perennial/store/delivery/port';
 import type { NotificationQueue } from '@perennial/store/health/repository';
 import type { NoticeRow } from '@perennial/store/notice/port';
 import type { Delivery } from '@perennial/store/ports';
+import { readingOnce } from '@perennial/store/reading-once';
 import { fallBackAfterMs, maxBackOffMs, retryPauseMs, retryPeriodMs } from './back-off.ts';
 import { type DisableStore, disableWebhook } from './disable-webhook.ts';
 import { type ErasedStore, reportUnsent, withErasuresInWords } from './erased.ts';
@@ -26,7 +27,7 @@ import type { MailRate } from './mail-rate.ts';
 
 export type DispatchDeps = ExpandDeps &
   OwnerLinkDeps & {
-    store: Pick<Store, 'notices' | 'deliveries'> & AccessStore & ErasedStore & DisableStore;
+    store: Pick<Store, 'notices' | 'deliveries' | 'queues'> & AccessStore & ErasedStore & DisableStore;
     channels: Channels;
     logger: Logger;
     mailRate?: MailRate;
@@ -59,13 +60,14 @@ const expandOne = async (deps: DispatchDeps, row: NoticeRow, span: Span): Promis
   }
 };
 
-/** Expands what waits; answers how many events were taken. */
+/** Expands the waiting events, and returns their number. Access is tested again when each delivery is sent. */
 export const expandOnce = async (deps: DispatchDeps): Promise<number> => {
   const rows = await deps.store.notices.lease(deps.now(), noticeLeaseMs, 50);
+  const batch = { ...deps, store: readingOnce(deps.store) };
   for (const row of rows) {
     const attributes = { ...workflowIdAttribute(row.workflowId), 'perennial.event': row.event.kind };
     await inSpan('expand event', { kind: 'CONSUMER', parent: row.traceparent, attributes }, (span) =>
-      expandOne(deps, row, span),
+      expandOne(batch, row, span),
     );
   }
   deps.onProgress?.('notices');
@@ -210,12 +212,14 @@ export const sendOnce = async (deps: DispatchDeps, pauses: Pauses = new Map()): 
 
 export const runDispatcher = (deps: DispatchDeps, intervalMs = 250): Pick<Poller, 'stop'> => {
   const pauses: Pauses = new Map();
-  const pollers = [() => expandOnce(deps), () => sendOnce(deps, pauses)].map((once) =>
+  const { queues } = deps.store;
+  const run = (queue: NotificationQueue, once: () => Promise<number>): Poller =>
     poll({
-      work: async () => (await once()) > 0,
+      work: () => once().then(() => queues.dueInMs(queue)),
+      wakeUps: queues.wakeUps(queue),
       intervalMs,
-      onError: (err) => deps.logger.warn({ err }, 'failed to read the delivery queue; will retry'),
-    }),
-  );
+      onError: (err) => deps.logger.warn({ err, queue }, 'failed to read the delivery queue; will retry'),
+    });
+  const pollers = [run('notices', () => expandOnce(deps)), run('deliveries', () => sendOnce(deps, pauses))];
   return { stop: async () => void (await Promise.all(pollers.map(({ stop }) => stop()))) };
 };

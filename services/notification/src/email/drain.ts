@@ -11,7 +11,10 @@ import { mailChannels } from '@perennial/features/email/actions/mailboxes';
 import type { Store } from '@perennial/features/store';
 import { advance, type Cursor, isWanted } from './cursor.ts';
 
-export type DrainDeps = MailDeps & { store: Pick<Store, 'channels' | 'inbound'>; now: () => number };
+export type DrainDeps = MailDeps & {
+  store: Pick<Store, 'channels' | 'inbound' | 'queues'>;
+  now: () => number;
+};
 
 export type Reading = {
   channel: ChannelConfig<'imap'>;

@@ -288,7 +288,6 @@ describe.skipIf(!hasDovecot)('a mailbox', () => {
       store,
       logger,
       now: Date.now,
-      wake: () => {},
       command: () => Promise.reject(new Error('no workflow')),
     };
     let v: ReturnType<typeof aVendor>;

@@ -97,16 +97,20 @@ export const runMailboxes = (deps: ListenDeps, given: Partial<Pace> = {}): Pick<
   };
   const onError = (err: unknown): void => logger.warn({ err }, 'failed to load a mail channel; will retry');
   const supervisor = poll({
+    wakeUps: store.queues.wakeUps('channels'),
+    batchMs: pace.reloadMs,
     intervalMs: pace.reloadMs,
     onError,
     async work() {
       const held = new Map<string, { tenant: string; id: string }>();
-      for (const channel of await store.channels.enabled('imap'))
+      const enabled = await store.channels.enabled('imap');
+      for (const channel of enabled)
         if (await store.channels.lease(channel, holder, pace.leaseMs))
           held.set(JSON.stringify([channel.tenant, channel.id, channel.rev, channel.settings]), channel);
       for (const [key, { stop }] of running) if (!held.has(key) && running.delete(key)) await stop();
       for (const [key, channel] of held) if (!running.has(key)) await start(key, channel).catch(onError);
-      return false;
+      // Leases must be renewed, or taken over.
+      return enabled.length > 0 && pace.reloadMs;
     },
   });
   return {

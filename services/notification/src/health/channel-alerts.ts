@@ -53,8 +53,8 @@ const alertOne = async ({ store, now }: AlertDeps, channel: ChannelConfig): Prom
 
 /** Safe to repeat, and to run in several processes. */
 export const alertFailingChannels = async (deps: AlertDeps): Promise<void> => {
-  for (const kind of [...receiving, ...sending])
-    for (const channel of await deps.store.channels.enabled(kind)) await alertOne(deps, channel);
+  for (const channel of await deps.store.channels.enabled([...receiving, ...sending]))
+    await alertOne(deps, channel);
 };
 
 /** Not on a Temporal Schedule: like the mailbox listener, it works while Temporal is down. */

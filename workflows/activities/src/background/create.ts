@@ -60,8 +60,6 @@ export const backgroundActivities = (
       flowQueue: info.taskQueue.replace(/-io$/, '-flow'),
       command: ticketCommander(client, given.store),
       runCheck: (request, inputs) => runCheckAt(given, request, { inputs, signal }),
-      // The relay runs in intake and finds new starts at its next poll.
-      wake: () => {},
     };
   };
   const activitiesOf = (part: 'activities' | 'tasks'): Activities => {

@@ -45,7 +45,7 @@ const applyRenewal = async (past: Past): Promise<void> => {
 /** The review is made a fortnight before the term ends, so that the renewal is decided in time. */
 export const reviewScenes = (past: Past): Scene[] => {
   const { store, scope, contract, now, sign } = past;
-  const deps = { store, now, wake: () => {}, consoleUrl: '' };
+  const deps = { store, now, consoleUrl: '' };
   const signed = async (review: AnnualReview): Promise<void> =>
     void (await applyOutcome(deps, scope, review, await sign(approvalOf(review))));
   const input = inputOf(contract.to);

@@ -180,7 +180,7 @@ describe('episodes', () => {
       attachments: [],
       fingerprint: 'e-old',
     };
-    const deps = { store: world.store, wake: () => {} } as Parameters<typeof openTicket>[0];
+    const deps = { store: world.store } as Parameters<typeof openTicket>[0];
     const { record } = await openTicket(
       deps,
       world.scopeOf('agent'),

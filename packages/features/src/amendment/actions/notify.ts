@@ -12,7 +12,7 @@ import { type Applied, appliedAmendment } from '../queries/amendment.ts';
 import { requestAcknowledgement } from './request.ts';
 import { withdrawNeedless } from './withdraw.ts';
 
-type Deps = Pick<JobDeps, 'store' | 'client' | 'wake' | 'now' | 'consoleUrl'>;
+type Deps = Pick<JobDeps, 'store' | 'client' | 'now' | 'consoleUrl'>;
 
 /** An owner may have no account, so the mail says everything. Without an owner it goes to the amendment's author, to pass on. */
 const noticesOf = async (

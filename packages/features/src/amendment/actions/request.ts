@@ -32,7 +32,7 @@ const statementOf = (amendment: Applied, locale: Locale): string => {
 
 /** Asks the owner to acknowledge an amendment that is worse for them. With `idempotency`, only the first time. */
 export const requestAcknowledgement = async (
-  deps: Pick<UseCaseDeps, 'store' | 'wake' | 'now'>,
+  deps: Pick<UseCaseDeps, 'store' | 'now'>,
   scope: Scope,
   amendment: Applied,
   idempotency?: 'hash',

@@ -22,7 +22,7 @@ import { type RenewalWarnings, renewalSummary, reviewSummary } from '../summary.
 import { deliveriesOf } from './notify.ts';
 import { sourceOf } from './submit.ts';
 
-type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & { consoleUrl: string };
+type Deps = Pick<UseCaseDeps, 'store' | 'now'> & { consoleUrl: string };
 
 /** The approval that the review waits for. A renewal's hash covers the report and the option. */
 export const approvalOf = (

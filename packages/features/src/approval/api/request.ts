@@ -30,7 +30,7 @@ const checkTicket = async (store: Store, scope: Scope, { subject }: Asked): Prom
   if (no) throw invalidField('/subject/id', 'refiled', msg('ticket.alreadyRefiled', { no }));
 };
 
-export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
+export const requestRoute: Routes = (app, { store, now, urls }) => {
   route(app, {
     method: 'post',
     path: '/v1/approvals',
@@ -60,7 +60,7 @@ export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
       }
       const { tenant, actor } = scope;
       const asked = await requestSignature(
-        { store, wake },
+        { store },
         scope,
         {
           ...rest,

@@ -17,7 +17,7 @@ import { assessmentSummary } from '../summary.ts';
 import { openActions } from './decide.ts';
 import { drawOf } from './draft.ts';
 
-type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & { consoleUrl: string };
+type Deps = Pick<UseCaseDeps, 'store' | 'now'> & { consoleUrl: string };
 
 /** Perennial is its author, so that the assessor can sign their own report. */
 export const approvalOf = (assessment: Assessment, openedAt: number): ApprovalDraft => {

@@ -6,6 +6,7 @@ import { type Poller, poll } from '@perennial/service-kit/poll';
 import { type Anchors, memoryAnchors } from '@perennial/store/audit/anchors';
 import type { MasterKey } from '@perennial/store/master-key/ring';
 import type { SealRepository } from '@perennial/store/ports';
+import type { QueueRepository } from '@perennial/store/queue/repository';
 import { createWatch, type Watch, type WatchDeps } from './watch.ts';
 
 export type SealerDeps = {
@@ -17,6 +18,8 @@ export type SealerDeps = {
   anchors?: Anchors | undefined;
   /** Receives an event when a log has lost entries that were signed. */
   securityEvents?: WatchDeps['securityEvents'];
+  /** Without it, the sealer polls. */
+  queues?: QueueRepository;
 };
 
 /**
@@ -25,14 +28,18 @@ export type SealerDeps = {
  */
 const leaseMs = 1_000;
 
-/** Seals the pending events of every tenant and returns their number. One tenant's failure does not block the others. */
-export const sealOnce = async (
+/** `isPending`: some events were left, because of another sealer, a failure or a log that has lost entries. */
+type Round = { sealed: number; isPending: boolean };
+
+/** One tenant's failure does not block the others. */
+const sealTenants = async (
   { seals, master, logger, anchors }: SealerDeps,
   holder: string,
   watch?: Watch,
-): Promise<number> => {
+): Promise<Round> => {
+  const pending = new Set(await seals.waiting());
   let total = 0;
-  for (const tenant of await seals.waiting()) {
+  for (const tenant of pending) {
     try {
       // Not cached: it may have been rotated.
       const key = await seals.key(tenant, master);
@@ -40,18 +47,23 @@ export const sealOnce = async (
       const { sealed, held } = await seals.seal(tenant, key, { holder, leaseMs });
       const note = held ? undefined : await seals.sign(tenant, key);
       if (note !== undefined && isRealVendor(tenant)) await anchors?.keep(tenant, note);
+      if (note !== undefined) pending.delete(tenant);
       total += sealed;
     } catch (err) {
       logger.error({ err, tenant }, 'failed to seal the audit log; will retry');
     }
   }
-  return total;
+  return { sealed: total, isPending: pending.size > 0 };
 };
+
+/** Seals the pending events of every tenant and returns their number. */
+export const sealOnce = async (deps: SealerDeps, holder: string): Promise<number> =>
+  (await sealTenants(deps, holder)).sealed;
 
 /** After a batch of this size, more events may be waiting. */
 const fullBatch = 256;
 
-/** Events that arrive within one `intervalMs` share a transaction and a checkpoint. */
+/** The first event after a pause is sealed at once. Those of the next second share a transaction and a checkpoint. */
 export const runSealer = (deps: SealerDeps, intervalMs = 500): Poller => {
   const { seals, master, logger, anchors = memoryAnchors() } = deps;
   const holder = randomUUID();
@@ -71,8 +83,11 @@ export const runSealer = (deps: SealerDeps, intervalMs = 500): Poller => {
   return poll({
     work: async () => {
       await checked;
-      return (await sealOnce({ ...deps, anchors }, holder, watch)) >= fullBatch;
+      const { sealed, isPending } = await sealTenants({ ...deps, anchors }, holder, watch);
+      return sealed >= fullBatch || (isPending && intervalMs);
     },
+    wakeUps: deps.queues?.wakeUps('audit'),
+    batchMs: 1_000,
     intervalMs,
     onError: (err) => logger.warn({ err }, 'failed to read the pending audit events; will retry'),
   });

@@ -15,7 +15,7 @@ import { findChange, findOwnChange, tag } from './find.ts';
 import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
 
-export const approveChangeRoute: Routes = (app, { store, wake }) => {
+export const approveChangeRoute: Routes = (app, { store }) => {
   route(app, {
     method: 'post',
     path: '/v1/changes/:no/approve',
@@ -48,7 +48,7 @@ export const approveChangeRoute: Routes = (app, { store, wake }) => {
       const policy = policies[changePolicyOf(record)];
       const sites = await Promise.all(record.sites.map((id) => registeredName(store, scope, 'sites', id)));
       // Two at once find the same approval open: the change follows it, whoever asked first.
-      await requestSignature({ store, wake }, scope, {
+      await requestSignature({ store }, scope, {
         tenant,
         customer,
         subject: { type: 'change', id: no },

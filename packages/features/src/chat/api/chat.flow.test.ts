@@ -171,7 +171,7 @@ test('a ticket that is refused waits in the triage inbox, with what the user add
 test('on WeCom a turn is one message that fits, with numbered choices, and a repeat is the same', async () => {
   const { store, clock, flow } = desk.world;
   const command = (workflowId, envelope) => flow.answer({ workflowId, envelope });
-  const deps = { store, command, now: () => clock.now, logger: createLogger('test', 'silent'), wake() {} };
+  const deps = { store, command, now: () => clock.now, logger: createLogger('test', 'silent') };
   const replyTo = { channel: 'wecom-kf', address: 'kf/wm1' };
   const say = (text: string, id = randomUUID(), attachments = []) =>
     converse(

@@ -41,7 +41,7 @@ export const wantedChecks = async (
 
 /** A repeat returns the same version, and asks again only if its approval was rejected or has expired. */
 export const proposeCheckSet = async (
-  { store, now, wake }: Pick<UseCaseDeps, 'store' | 'now' | 'wake'>,
+  { store, now }: Pick<UseCaseDeps, 'store' | 'now'>,
   scope: Scope,
   site: Site,
   content: CheckSetContent,
@@ -59,7 +59,7 @@ export const proposeCheckSet = async (
   const state = (await store.checkSets.get(scope, no))?.approval?.state;
   if (state !== undefined && state !== 'rejected' && state !== 'expired') return set;
   const signed = await store.checkSets.signed(tenant, site.id);
-  await requestSignature({ store, wake }, scope, {
+  await requestSignature({ store }, scope, {
     tenant,
     customer,
     subject: { type: checkSetSubject, id: no },

@@ -40,7 +40,7 @@ const setUp = async () => {
   };
   const target = journalTarget(localShell(), { folder: agent.folder, env: {}, secrets: [] });
   const propose = (...checks) =>
-    proposeCheckSet({ store, now: () => clock.now, wake: () => {} }, scope, site, { site: site.id, checks });
+    proposeCheckSet({ store, now: () => clock.now }, scope, site, { site: site.id, checks });
   return {
     box,
     propose,

@@ -6,7 +6,7 @@ import { nameOf } from '../../people/actions/name-of.ts';
 
 /** Asks the customer's owner to sign a change, and returns the approval's number. A repeat returns the pending one. */
 export const requestConcession = async (
-  { store, wake }: Pick<UseCaseDeps, 'store' | 'wake'>,
+  { store }: Pick<UseCaseDeps, 'store'>,
   scope: Scope,
   draft: ConcessionDraft,
 ): Promise<string> => {
@@ -15,7 +15,7 @@ export const requestConcession = async (
   const key = scope.customer === undefined ? undefined : scope.key;
   const author = key ? { id: key.id, name: key.name } : { id, name: await nameOf(store, scope, id) };
   const { approval, onCreated } = await store.concessions.draftRequest(scope, draft, author);
-  const outcome = await requestSignature({ store, wake }, scope, approval, { onCreated });
+  const outcome = await requestSignature({ store }, scope, approval, { onCreated });
   if (outcome.kind === 'conflict') throw new Error(`Failed to request a signature for ${draft.about}`);
   return outcome.kind === 'open' ? outcome.no : outcome.record.no;
 };

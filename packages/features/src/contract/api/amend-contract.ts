@@ -149,7 +149,7 @@ export type AppliedContract = ContractPlan & { run?: { id: string; total: number
 
 /** Stores the version with its run, or asks for the owner's signature; the same file again stores nothing. */
 export const amendContract = (
-  deps: Pick<IntakeDeps, 'store' | 'wake'>,
+  deps: Pick<IntakeDeps, 'store'>,
   scope: Scope,
   checked: CheckedContract,
   how: How,

@@ -21,7 +21,7 @@ import { customizationMessages } from '../messages.ts';
 import { type Customization, customizationSubject } from '../rules.ts';
 import { acceptanceSummary, estimateSummary, priceLines } from '../summary.ts';
 
-type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'>;
+type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
 
 /** It counts in the period of its estimate. A service request that ordered it draws in its place. */
 export const drawOf = ({

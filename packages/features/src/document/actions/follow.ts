@@ -15,7 +15,7 @@ import { asOf, giveBack, withSubmission } from '../rules/steps.ts';
 import { type ControlledDocument, latestOf, revisionSubject, type Submission } from '../rules.ts';
 import { revisionSummary } from '../summary.ts';
 
-type Deps = Pick<TrainingDeps, 'store' | 'now' | 'wake'>;
+type Deps = Pick<TrainingDeps, 'store' | 'now'>;
 type Document = ControlledDocument;
 
 /** The next signature that the submission needs. It has no customer, so that no customer sees an unapproved revision. */

@@ -5,6 +5,6 @@ export type MailChannel = ChannelConfig<'imap' | 'email-gateway'>;
 
 /** A vendor's enabled mail channels, in the order of their ids. */
 export const mailChannels = ({ channels }: Pick<Store, 'channels'>, tenant: string): Promise<MailChannel[]> =>
-  Promise.all([channels.enabled('imap', tenant), channels.enabled('email-gateway', tenant)]).then((kinds) =>
-    kinds.flat().sort((a, b) => a.id.localeCompare(b.id)),
-  );
+  channels
+    .enabled(['imap', 'email-gateway'], tenant)
+    .then((all) => all.toSorted((a, b) => a.id.localeCompare(b.id)));

@@ -24,7 +24,7 @@ export type Asked = { no: string; other: boolean };
  * The requester is the approval's author, and so cannot sign it. A pending approval is returned instead of a new one.
  */
 export const askOverdraw = async (
-  { store, wake }: Pick<UseCaseDeps, 'store' | 'wake'>,
+  { store }: Pick<UseCaseDeps, 'store'>,
   scope: Scope,
   { id, customer }: Pick<Contract, 'id' | 'customer'>,
   { service, period, unit, units }: EntitlementRefusal,
@@ -40,7 +40,7 @@ export const askOverdraw = async (
     units: unitsToApprove(unit, units),
   };
   const record = overdrawRecord(wanted);
-  const asked = await requestSignature({ store, wake }, scope, {
+  const asked = await requestSignature({ store }, scope, {
     tenant,
     customer,
     subject: { type: 'contract', id },

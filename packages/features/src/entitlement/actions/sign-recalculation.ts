@@ -14,7 +14,7 @@ import type { UseCaseDeps } from '../../deps.ts';
 
 /** Asks the customer's owner to sign the oldest recalculation that costs them more. The vendor may also let it rest. */
 export const requestRecalculation = async (
-  deps: Pick<UseCaseDeps, 'store' | 'wake'>,
+  deps: Pick<UseCaseDeps, 'store'>,
   scope: Scope,
   contract: Contract,
 ): Promise<string> => {

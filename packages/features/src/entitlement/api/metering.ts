@@ -33,7 +33,7 @@ export const meteringOf = async (
 
 /** Turns the store's refusal into a 409 with one error per contract, and requests the approvals that the contracts call for. */
 export const withinContracts = async <T>(
-  deps: Pick<IntakeDeps, 'store' | 'wake'>,
+  deps: Pick<IntakeDeps, 'store'>,
   scope: Scope,
   at: number,
   opening: Promise<T>,

@@ -19,7 +19,6 @@ beforeAll(async () => {
     now: () => world.clock.now,
     logger: createLogger('intake', 'silent'),
     urls: { self: 'http://intake', console: 'http://intake', namespace: 'default' },
-    wake: () => {},
   };
   const plan = { id: 'spring', customer: 'acme', product: 'erp', version: '1.2.0', on: '2026-01-01' };
   await world.store.registers.put(world.scopeOf('lead'), 'version-plans', [plan], undefined);

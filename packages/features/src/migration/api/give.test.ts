@@ -45,7 +45,6 @@ const world = (starting: boolean[], answers: (Error | undefined)[], stored = rec
     command: async () => {},
     logger: createLogger('intake', 'silent'),
     urls: { self: 'http://intake', console: 'http://intake', namespace: 'default' },
-    wake: () => {},
   };
   return { give: () => giveMigration(deps, scope, record, command), sent: () => sent };
 };

@@ -23,7 +23,6 @@ const deps = (): IntakeDeps => ({
   now: () => m.world.clock.now,
   logger: createLogger('intake', 'silent'),
   urls: { self: 'http://intake', console: 'http://intake', namespace: 'default' },
-  wake: () => {},
 });
 const track = async (): Promise<void> => {
   while ((await stepJobs('migration-issue', deps(), (job) => trackMigrationIssue(deps(), job))) > 0);

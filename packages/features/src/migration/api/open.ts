@@ -23,7 +23,7 @@ import { linksOf } from './view.ts';
 const body = planBody.extend({ ticket: serviceRequestNo });
 
 export const openRoute: Routes = (app, deps) => {
-  const { store, urls, wake } = deps;
+  const { store, urls } = deps;
   route(app, {
     method: 'post',
     path: '/v1/migrations',
@@ -92,7 +92,6 @@ export const openRoute: Routes = (app, deps) => {
       );
       if (opened.kind === 'conflict')
         throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
-      wake();
       const { record } = opened;
       return respond(
         { no: record.no, planHash: record.planHash, findings, links: linksOf(record, urls) },

@@ -125,7 +125,6 @@ const openSuccessor = async (deps: IntakeDeps, reload: Reload): Promise<Migratio
     deps.store.migrations.open(scope, { ...opening, plan: { hash, plan, text }, request }),
   );
   if (opened.kind === 'conflict') throw ruleError('plan.editedMeanwhile');
-  deps.wake();
   return opened.record;
 };
 

@@ -50,7 +50,7 @@ const needed = (
  * @throws DomainError `approval.needed`; `migration.refused` where the plan names no policy.
  */
 export const signedFor = async (
-  deps: Pick<IntakeDeps, 'store' | 'wake'>,
+  deps: Pick<IntakeDeps, 'store'>,
   scope: Scope,
   { tenant, customer, no, site, planHash }: MigrationRecord,
   { what, record, title, statement, summaryAt }: ToSign,

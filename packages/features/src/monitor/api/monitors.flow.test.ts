@@ -34,7 +34,6 @@ beforeAll(async () => {
     store: world.store,
     now: () => world.clock.now,
     logger: createLogger('test', 'silent'),
-    wake: () => {},
     command,
   };
 });

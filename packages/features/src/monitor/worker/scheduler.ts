@@ -9,6 +9,8 @@ import type { Review } from '../queries/reviews.ts';
 import { monitorRunner, type RunnerDeps } from './runner.ts';
 
 const reviewsAtOnce = 20;
+const probesEveryMs = 250;
+const reviewsEveryMs = 400;
 
 export const runMonitoring = (deps: UseCaseDeps & RunnerDeps): { stop: () => Promise<void> } => {
   const { store, logger } = deps;
@@ -29,9 +31,11 @@ export const runMonitoring = (deps: UseCaseDeps & RunnerDeps): { stop: () => Pro
     work: async (stopping) => {
       setMaxListeners(0, stopping);
       await runner.start(stopping);
-      return false;
+      return Math.max(probesEveryMs, await store.queues.dueInMs('monitors'));
     },
-    intervalMs: 250,
+    wakeUps: store.queues.wakeUps('monitors'),
+    batchMs: probesEveryMs,
+    intervalMs: probesEveryMs,
     onError: warn('start the monitors that are due'),
   });
   const writes = poll({
@@ -42,12 +46,15 @@ export const runMonitoring = (deps: UseCaseDeps & RunnerDeps): { stop: () => Pro
   const reviews = poll({
     work: async () => {
       const due = reviewing.size < reviewsAtOnce ? await store.outages.claimReview() : undefined;
-      if (!due) return false;
+      // A site stays due while it is being reviewed.
+      if (!due) return Math.max(reviewsEveryMs, await store.queues.dueInMs('monitoredSites'));
       const work: Promise<void> = review(due).finally(() => reviewing.delete(work));
       reviewing.add(work);
       return true;
     },
-    intervalMs: 400,
+    wakeUps: store.queues.wakeUps('monitoredSites'),
+    batchMs: reviewsEveryMs,
+    intervalMs: reviewsEveryMs,
     onError: warn('read which sites need a review'),
   });
   const credits = poll({

@@ -16,7 +16,7 @@ import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 
-export type PagingDeps = Omit<UseCaseDeps, 'wake'> & {
+export type PagingDeps = UseCaseDeps & {
   senders: Record<Exclude<PageChannel, 'email'>, Channel>;
   consoleUrl: string;
 };

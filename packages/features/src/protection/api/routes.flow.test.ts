@@ -21,7 +21,6 @@ beforeAll(async () => {
     store: world.store,
     now: () => world.clock.now,
     command,
-    wake: () => {},
     logger: createLogger('test', 'silent'),
   };
 });

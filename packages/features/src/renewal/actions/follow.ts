@@ -13,7 +13,7 @@ import { noticesOf } from './notify.ts';
 import { requestAgain } from './renew.ts';
 import { endRenewal, queueWithdrawal } from './withdraw.ts';
 
-type Deps = Pick<JobDeps, 'store' | 'now' | 'wake' | 'consoleUrl'>;
+type Deps = Pick<JobDeps, 'store' | 'now' | 'consoleUrl'>;
 
 /** A paper or an amendment wakes the job, but a next contract that is entered by hand does not. */
 const recheckMs = hourMs;

@@ -14,7 +14,7 @@ import { followSignature } from './sign.ts';
 import { withdrawIfStale } from './stale.ts';
 import { submission } from './submit.ts';
 
-type Deps = Pick<JobDeps, 'store' | 'now' | 'wake' | 'consoleUrl' | 'client' | 'repeatTests'>;
+type Deps = Pick<JobDeps, 'store' | 'now' | 'consoleUrl' | 'client' | 'repeatTests'>;
 
 const repeatProbes = async ({ store, repeatTests }: Deps, record: Revalidation): Promise<Revalidation> => {
   const { pack } = await currentPack(store, record);

@@ -12,7 +12,7 @@ import { type Edition, type Revalidation, type RevalidationState, revalidationSu
 import { packSummary } from '../summary.ts';
 import { signedMail } from './notify.ts';
 
-type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & { consoleUrl: string };
+type Deps = Pick<UseCaseDeps, 'store' | 'now'> & { consoleUrl: string };
 
 /** Perennial is its author, so that an owner who submits it can sign it. */
 const approvalOf = async (

@@ -14,7 +14,7 @@ import { type Asked, draftStatement, submissionOf } from '../queries/read.ts';
 import { confirmationOf, loadSubmitted } from '../queries/submitted.ts';
 import { statementSummary } from '../summary.ts';
 
-type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & {
+type Deps = Pick<UseCaseDeps, 'store' | 'now'> & {
   withdraw: (approval: string, replacedBy: string) => Promise<void>;
 };
 
@@ -23,7 +23,7 @@ type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & {
  * customer's owner to sign it. Safe to repeat.
  */
 export const submitStatement = async (
-  { store, now, wake, withdraw }: Deps,
+  { store, now, withdraw }: Deps,
   scope: Scope,
   contract: Contract,
   asked: Asked,
@@ -66,7 +66,7 @@ export const submitStatement = async (
       to,
       closing: signedAmountText(statement.closing, statement.currency, locale),
     });
-  await requestSignature({ store, wake }, scope, {
+  await requestSignature({ store }, scope, {
     ...confirmationOf(record),
     title: `${record.no} · ${contract.id} · ${period}`,
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },

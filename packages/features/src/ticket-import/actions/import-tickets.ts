@@ -214,6 +214,5 @@ export const importTickets = async (
       ...(numbers[i] === writes[i]?.record.no ? {} : { outcome: 'existing' }),
     });
   });
-  if (writes.some(({ start }) => start !== undefined)) deps.wake();
   return results;
 };

@@ -171,7 +171,6 @@ export const openTicket = async (
         : undefined;
     throw exhausted(outcome, contract.id, asked);
   }
-  if (outcome.kind === 'created') deps.wake();
   const entitlement =
     outcome.kind === 'created'
       ? outcome.entitlement

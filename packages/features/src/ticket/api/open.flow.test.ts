@@ -87,12 +87,6 @@ describe('opening a ticket', () => {
     expect(json.context).not.toHaveProperty('routing');
     expect(json.links).not.toHaveProperty('temporal');
   });
-
-  test('wakes the relay', async () => {
-    const before = world.wakes.count;
-    await open();
-    expect(world.wakes.count).toBe(before + 1);
-  });
 });
 
 describe('what cannot be opened stores nothing', () => {

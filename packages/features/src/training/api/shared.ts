@@ -10,10 +10,9 @@ import type { IntakeDeps } from '../../api-deps.ts';
 import { notifyOfDuties, syncAssignments } from '../actions/assign.ts';
 import type { TrainingDeps } from '../actions/deps.ts';
 
-export const trainingDeps = ({ store, now, wake, urls }: IntakeDeps): TrainingDeps => ({
+export const trainingDeps = ({ store, now, urls }: IntakeDeps): TrainingDeps => ({
   store,
   now,
-  wake,
   consoleUrl: urls.console,
 });
 

@@ -27,7 +27,7 @@ const body = planBody.extend({
 });
 
 export const openRoute: Routes = (app, deps) => {
-  const { store, urls, wake } = deps;
+  const { store, urls } = deps;
   route(app, {
     method: 'post',
     path: '/v1/upgrades',
@@ -97,7 +97,6 @@ export const openRoute: Routes = (app, deps) => {
       );
       if (opened.kind === 'conflict')
         throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
-      wake();
       const { record } = opened;
       return respond(
         { no: record.no, planHash: record.planHash, findings, links: linksOf(record, urls) },

@@ -5,6 +5,7 @@ import type { OpenChannel } from '@perennial/domain/channel/schema';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { backOffMs } from '@perennial/domain/time/back-off';
 import { errorText } from '@perennial/messages/coded-error';
+import { type Poller, poll } from '@perennial/service-kit/poll';
 import type { KfSync } from '@perennial/store/wecom/row';
 import { contentOf, type KfDeps, recallDraft } from './kf-drafts.ts';
 
@@ -130,4 +131,18 @@ export const kfSyncWork = (deps: KfSyncDeps): (() => Promise<boolean>) => {
     const due = await store.wecomCallbacks.dueSyncs();
     return (await Promise.all(due.map((sync) => syncAccount(deps, sync)))).includes(true);
   };
+};
+
+export const runKfSync = (deps: KfSyncDeps): Poller => {
+  const { queues } = deps.store;
+  const sync = kfSyncWork(deps);
+  const intervalMs = 500;
+  return poll({
+    // An account stays due while another process holds its lease.
+    work: async () => (await sync()) || Math.max(intervalMs, await queues.dueInMs('kfSyncs')),
+    wakeUps: queues.wakeUps('kfSyncs'),
+    intervalMs,
+    onError: (err) =>
+      deps.logger.warn({ err }, 'failed to read which WeChat accounts have messages; will retry'),
+  });
 };

@@ -38,7 +38,6 @@ export const openInbox = async (over?) => {
     now: () => clock.now,
     command: (workflowId, envelope) => flow.answer({ workflowId, envelope }),
     logger: createLogger('intake', 'silent'),
-    wake: () => {},
   };
   const mail = ({ address = 'wang.fang@acme.example', verified = true, ...over } = {}) => ({
     channel: 'email',

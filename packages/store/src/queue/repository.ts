@@ -1,0 +1,44 @@
+/** What a polling loop needs in order to sleep until its queue has work. */
+import type { WakeUps } from '@perennial/domain/background/wake-ups';
+import type { mongo } from 'mongoose';
+import type { StoreContext } from '../core/context.ts';
+import { guarded } from '../core/outage.ts';
+import { collectionChanges, type WatchedCollection } from './changes.ts';
+
+const queued = { field: 'dueAt', filter: { state: 'queued' } };
+
+/** Where each queue keeps the time at which a row is due. An index covers each, except for the few `kfSyncs`. */
+const dueTimes = {
+  starts: queued,
+  notices: queued,
+  deliveries: queued,
+  jobs: queued,
+  inbound: queued,
+  kfSyncs: { field: 'dueAt', filter: {} },
+  monitors: { field: 'dueAt', filter: {} },
+  monitoredSites: { field: 'review.dueAt', filter: {} },
+};
+
+export type TimedQueue = keyof typeof dueTimes;
+
+export interface QueueRepository {
+  wakeUps(name: WatchedCollection): WakeUps;
+  /** Ms until the next row is due, or its lease ends; 0 if one is due, and Infinity if the queue is empty. */
+  dueInMs(name: TimedQueue): Promise<number>;
+}
+
+export const queueRepository = (db: mongo.Db, { now }: StoreContext): QueueRepository => ({
+  wakeUps: collectionChanges(db, now),
+  ...guarded({
+    async dueInMs(name: TimedQueue): Promise<number> {
+      const { field, filter } = dueTimes[name];
+      const next = await db
+        .collection(name)
+        .findOne<{ dueAt: number }>(
+          { ...filter, [field]: { $gte: Number.NEGATIVE_INFINITY } },
+          { sort: { [field]: 1 }, projection: { _id: 0, dueAt: `$${field}` } },
+        );
+      return next ? Math.max(0, next.dueAt - now()) : Number.POSITIVE_INFINITY;
+    },
+  }),
+});
