@@ -19,6 +19,7 @@ test.each([
   ['const pause = Math.min(60_000, 500 * 2 ** attempts);', /backOffMs/],
   ['const bare = sql.replaceAll(/--[^\\n]*/g, "");', /lexSql/],
   ['const query = useInfiniteQuery(options);', /usePagedList/],
+  ["postDynamicForm('/v1/visits', { body });", /FieldOf/],
   ['const stream = rows.jobs.watch([]);', /wakeUps/],
 ])('rejects %s', (source, rule) => {
   expect(rulesBrokenBy('api.ts', source)).toEqual([expect.stringMatching(rule)]);

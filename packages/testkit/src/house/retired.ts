@@ -85,6 +85,18 @@ const retiredWays: RetiredWay[] = [
     allowed: [/^packages\/(store\/src\/queue\/changes|service-kit\/src\/poll)\.ts$/],
     rule: 'wake a loop by giving poll() the wakeUps of store.queues',
   },
+  {
+    pattern: /\bpostDynamicForm\(/,
+    allowed: [
+      // One call serves a table of steps.
+      /web\/features\/(approval|credit|field-work|migration|ticket|upgrade)\/queries\.ts$/,
+      /web\/features\/(change\/actions|customization\/page|field-work\/panel|problem\/step)\.tsx$/,
+      // The fields, or the body's keys, come from data.
+      /web\/features\/(automation\/(definitions|rule-preview)|inbound\/(call|message))\.tsx$/,
+      /web\/features\/(customer\/people|launch\/mapping\/table-list|requirement\/row|retention\/settings)\.tsx$/,
+    ],
+    rule: 'send a form with postForm, and declare its fields as FieldOf the route',
+  },
 ];
 
 /** Test tools, benchmarks and demos may do a job in their own way. */

@@ -1,6 +1,7 @@
 /** The typed client of intake and notification, authenticated by the session cookie. */
 import {
   ApiError,
+  type Body,
   type Client,
   createClient,
   type IfMatch,
@@ -48,16 +49,42 @@ export const api = createClient<true>({
       .then(withNamesInProblem),
 }) as Omit<Client<true>, 'get'> & { get: Get };
 
-type FormInput<P extends string> = Omit<Input<'post', P>, 'body'> & {
-  body: object;
+type KeysOf<T> = T extends unknown ? keyof T & string : never;
+
+/** The names of the fields of a route's request body. */
+export type BodyName<P extends Path<'post'>> = KeysOf<Body<'post', P>>;
+
+/** True of `object` and of a dictionary, but not of the empty body `{}`, which a string also fits. */
+type HasUnknownFields<B> = string extends keyof B
+  ? true
+  : [keyof B] extends [never]
+    ? string extends B
+      ? false
+      : true
+    : false;
+
+/** Rejects a body with a field that the route lacks, and one whose fields the compiler does not know. */
+type Fitting<B, P extends Path<'post'>> =
+  HasUnknownFields<B> extends true
+    ? { declareTheFieldsWithFieldOf: true }
+    : Partial<Record<Exclude<KeysOf<B>, BodyName<P>>, never>>;
+
+type FormInput<P extends Path<'post'>, B> = Omit<Input<'post', P>, 'body'> & {
+  body: B;
   idempotencyKey?: string;
   ifMatch?: string;
 } & IfMatch<'post', P>;
 
-/** Posts the values of a form. They are whatever the user typed, so the service validates them, not the compiler. */
-export const postForm = api.post as unknown as <P extends Path<'post'>>(
+/** Posts a form. The compiler checks the names of its fields. Their values are what the user typed, so the service validates them. */
+export const postForm = api.post as unknown as <P extends Path<'post'>, B extends object>(
   path: P,
-  input: FormInput<P>,
+  input: FormInput<P, B & NoInfer<Fitting<B, P>>>,
+) => Promise<Result<'post', P>>;
+
+/** As `postForm`, but unchecked: for a form that is chosen, or whose fields are made, while the page runs. */
+export const postDynamicForm = api.post as unknown as <P extends Path<'post'>>(
+  path: P,
+  input: FormInput<P, object>,
 ) => Promise<Result<'post', P>>;
 
 /** Get it before the data that the edit is based on. `record` is a type and an id: `problem/PB-7`. */

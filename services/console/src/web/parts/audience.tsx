@@ -5,7 +5,7 @@ import { trainingPages } from '@perennial/features/training/messages';
 import { trainingRoles } from '@perennial/features/training/rules';
 import { useDirectory, useEntries, useNameOf } from '../api/directory.ts';
 import { useMessages } from '../i18n/hooks.ts';
-import type { Choice, Field } from './form/fields.ts';
+import type { Choice, NamedField } from './form/fields.ts';
 
 /** Active people: of one customer, of the vendor (null), or all. */
 export const usePeople = (): ((customer?: string | null) => Choice[]) => {
@@ -19,7 +19,7 @@ export const usePeople = (): ((customer?: string | null) => Choice[]) => {
       }));
 };
 
-export const useAudienceFields = (): Field[] => {
+export const useAudienceFields = (): NamedField<'audience'>[] => {
   const s = useMessages(trainingPages);
   const customers = useEntries('customers');
   const peopleOf = usePeople();

@@ -10,14 +10,16 @@ import { postForm } from '../../api/client.ts';
 import { useClockName, useLocale, useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
-import type { Field } from '../../parts/form/fields.ts';
+import type { FieldOf } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Rows } from '../../parts/report-table.tsx';
 import type { Contract } from '../contract/index.ts';
 
 const clocks = ['acknowledge', 'triage', 'response', 'workaround', 'resolution'];
 
-export const useScenarioFields = ({ phases = [] }: Contract): Field[] => {
+export const useScenarioFields = ({
+  phases = [],
+}: Contract): FieldOf<'/v1/contract-years/{id}/what-if'>[] => {
   const s = useMessages(annualReviewPages);
   const r = useMessages(quarterlyMessages);
   const locale = useLocale();

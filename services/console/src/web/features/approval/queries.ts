@@ -1,7 +1,7 @@
 /** Queries and commands of approvals. The content to sign comes from intake and is sent back unchanged. */
 import type { Approval, Body, Challenge, Passkey } from '@perennial/client/client';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
-import { api, postForm } from '../../api/client.ts';
+import { api, postDynamicForm, postForm } from '../../api/client.ts';
 import { fetchAllPages } from '../../api/paging.ts';
 import { mayPass, statusOf } from '../../api/reporting.ts';
 
@@ -68,7 +68,7 @@ export const useApprovalCommand = (no: string) => {
   return {
     refresh,
     give: async (name: 'revoke' | 'delegate', body: object, key: string): Promise<Approval> => {
-      const after = await postForm(`/v1/approvals/{no}/${name}`, {
+      const after = await postDynamicForm(`/v1/approvals/{no}/${name}`, {
         params: { no },
         body,
         idempotencyKey: key,

@@ -6,7 +6,7 @@ import { automationPages } from '@perennial/features/automation/messages';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { postForm } from '../../api/client.ts';
+import { postDynamicForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
@@ -38,12 +38,12 @@ const EditButton = ({ path, fields, add, stored }: EditorProps & { stored?: Defi
   ];
   const send = ({ no: _, ...body }: Json, _key: string, ifMatch: string): Promise<unknown> =>
     stored
-      ? postForm(`/v1/${path}/{no}/replace`, {
+      ? postDynamicForm(`/v1/${path}/{no}/replace`, {
           params: { no: stored.no },
           ifMatch,
           body: { ...body, reason: t('savedReply.edited') },
         })
-      : postForm(`/v1/${path}`, { body });
+      : postDynamicForm(`/v1/${path}`, { body });
   return (
     <DialogButton
       label={stored ? t('savedReply.edit') : add}

@@ -5,7 +5,7 @@ import { replyVariables, unknownVariables } from '@perennial/domain/saved-reply/
 import { automationPages } from '@perennial/features/automation/messages';
 import { IconMessageBolt } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { fetchEtag, postForm } from '../../api/client.ts';
+import { type BodyName, fetchEtag, postForm } from '../../api/client.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -22,7 +22,11 @@ const EditButton = ({ reply }: { reply?: SavedReply }) => {
   const t = useT();
   const s = useMessages(automationPages);
   const variables = replyVariables.map((name) => `{{${name}}} ${t(`replyVariable.${name}`)}`).join(' · ');
-  const send = async (body: Record<string, string>, _key: string, ifMatch: string) => {
+  const send = async (
+    body: Partial<Record<BodyName<'/v1/saved-replies'>, string>>,
+    _key: string,
+    ifMatch: string,
+  ) => {
     const unknown = unknownVariables(body.text ?? '');
     if (unknown.length > 0) throw new Error(t('savedReply.unknownVariables', { names: unknown.join(', ') }));
     return reply
@@ -76,7 +80,14 @@ const EditButton = ({ reply }: { reply?: SavedReply }) => {
           },
         ],
         bodyOf: (values) =>
-          given(values, 'title', 'text', 'assignee', 'tags', ...(values.action === 'none' ? [] : ['action'])),
+          given(
+            values,
+            'title',
+            'text',
+            'assignee',
+            'tags',
+            ...(values.action === 'none' ? [] : (['action'] as const)),
+          ),
       }}
       send={send}
       edits={reply && `saved-reply/${reply.no}`}

@@ -1,7 +1,7 @@
 import { Button, Stack, Text } from '@mantine/core';
 import { automationPages } from '@perennial/features/automation/messages';
 import { useMutation } from '@tanstack/react-query';
-import { postForm } from '../../api/client.ts';
+import { postDynamicForm } from '../../api/client.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import type { Json } from '../../parts/form/bind.ts';
 import { Refusal } from '../../parts/form/form.tsx';
@@ -12,7 +12,7 @@ const shownTickets = 8;
 export const RulePreview = ({ body }: { body: Json }) => {
   const s = useMessages(automationPages);
   const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => postForm('/v1/ticket-rules/preview', { body }),
+    mutationFn: () => postDynamicForm('/v1/ticket-rules/preview', { body }),
   });
   return (
     <Stack gap={6} align="flex-start">

@@ -67,7 +67,7 @@ export const Share = ({ dashboard: { no, name, sharing } }: { dashboard: Dashboa
       label={s('share')}
       submit={s('save')}
       changes={changes}
-      form={{ fields: useNameFields(name, sharing), bodyOf: (values) => values }}
+      form={{ fields: useNameFields(name, sharing), bodyOf: ({ name, sharing }) => ({ name, sharing }) }}
       edits={`dashboard/${no}`}
       send={(body, _key, ifMatch) => postForm('/v1/dashboards/{no}', { ifMatch, params: { no }, body })}
     />

@@ -55,7 +55,8 @@ export const CalendarImport = ({ id, onClose }: { id: string; onClose: () => voi
     bodyOf: (values) => {
       if (!when(values)) return { id, of: 'calendar', options: {} };
       const mode = { add: `${values.mode === 'add'}`, replace: `${values.mode === 'replace'}` };
-      return { id, of: 'holidays', options: { ...mode, ...filledIn(values, 'year', 'encoding') } };
+      const { year, ...more } = filledIn(values, 'year', 'encoding');
+      return { id, of: 'holidays', options: { ...mode, ...more, ...(year && { year: Number(year) }) } };
     },
   };
   if (applied)

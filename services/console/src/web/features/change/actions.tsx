@@ -6,7 +6,7 @@ import { changePolicyOf, rollbackResults } from '@perennial/domain/change/rules'
 import { checkKinds } from '@perennial/domain/ticket/rules';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { useNavigate } from '@tanstack/react-router';
-import { postForm } from '../../api/client.ts';
+import { postDynamicForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
@@ -119,7 +119,11 @@ export const ChangeActions = ({ change, isAnnounced }: { change: Change; isAnnou
       intro={<Text size="sm">{d(`change.about.${step}`)}</Text>}
       form={forms[step]}
       send={async (body, idempotencyKey) => {
-        const result = await postForm(`/v1/changes/{no}/${step}`, { params: { no }, body, idempotencyKey });
+        const result = await postDynamicForm(`/v1/changes/{no}/${step}`, {
+          params: { no },
+          body,
+          idempotencyKey,
+        });
         if ('no' in result && result.no !== no)
           await navigate({ to: '/changes/$no', params: { no: result.no } });
       }}

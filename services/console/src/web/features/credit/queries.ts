@@ -2,7 +2,7 @@
 import type { Credit, CreditDetail } from '@perennial/client/client';
 import type { CreditCommandName } from '@perennial/domain/credit/rules';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
-import { api, postForm } from '../../api/client.ts';
+import { api, postDynamicForm } from '../../api/client.ts';
 import { fetchAllPages } from '../../api/paging.ts';
 
 export type { Credit, CreditDetail };
@@ -25,7 +25,7 @@ export const useCreditCommand = (id: string) => {
   return async (name: CreditCommandName, body: object, idempotencyKey: string): Promise<void> => {
     client.setQueryData(
       creditQuery(id).queryKey,
-      await postForm(`/v1/credits/{id}/${name}`, { params: { id }, body, idempotencyKey }),
+      await postDynamicForm(`/v1/credits/{id}/${name}`, { params: { id }, body, idempotencyKey }),
     );
     await client.invalidateQueries({ queryKey: ['credits'] });
   };

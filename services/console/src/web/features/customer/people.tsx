@@ -4,7 +4,7 @@ import { Badge, Button, Group, Text, TextInput } from '@mantine/core';
 import type { CustomerPerson } from '@perennial/client/client';
 import { customerMessages } from '@perennial/features/customer/messages';
 import { useState } from 'react';
-import { postForm } from '../../api/client.ts';
+import { postDynamicForm, postForm } from '../../api/client.ts';
 import { personLabel, useCustomerPeople } from '../../api/customer-people.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
@@ -13,7 +13,7 @@ import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind, type Json, valueAt } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Field } from '../../parts/form/fields.ts';
+import type { FieldOf, NamedField } from '../../parts/form/fields.ts';
 import { Note } from '../../parts/note.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
@@ -23,7 +23,7 @@ const quiet = { size: 'compact-xs', variant: 'subtle', mih: 24 };
 const [optional, half] = [true, true] as const;
 const pageSize = 15;
 
-const usePersonFields = (person?: CustomerPerson): Field[] => {
+const usePersonFields = (person?: CustomerPerson): FieldOf<'/v1/customers/{id}/people'>[] => {
   const t = useT();
   const s = useMessages(customerMessages);
   const { confirmByMail = false } = useMe();
@@ -50,7 +50,7 @@ const Actions = ({ customer, person }: RowProps) => {
   const t = useT();
   const s = useMessages(customerMessages);
   const { can } = useMe();
-  const reason: Field = { kind: 'line', name: 'reason', label: t('common.reason') };
+  const reason: NamedField<'reason'> = { kind: 'line', name: 'reason', label: t('common.reason') };
   const fields = [...usePersonFields(person), { ...reason, optional: isReasonOptional }];
   const params = { id: customer, person: person.id };
   const stored = { ...person, isOwner: person.roles.includes('customer-owner') };
@@ -79,7 +79,7 @@ const Actions = ({ customer, person }: RowProps) => {
         form={bind(fields, stored)}
         // Only the changed fields are sent, so a colleague's edit of another stays.
         send={(edited) =>
-          postForm('/v1/customers/{id}/people/{person}', {
+          postDynamicForm('/v1/customers/{id}/people/{person}', {
             params,
             body: changesIn(edited),
             ifMatch: undefined,

@@ -9,7 +9,7 @@ import { agreementChannels, type CustomizationStep, mayTake } from '@perennial/f
 import { accountMessages, priceText } from '@perennial/features/statement/messages';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
-import { api, background, postForm } from '../../api/client.ts';
+import { api, background, postDynamicForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
@@ -90,7 +90,7 @@ const Steps = ({ record: { no, state, customer, site, estimate } }: { record: Cu
         form={bind(fields[step], step === 'estimate' ? last : undefined)}
         edits={`customization/${no}`}
         send={(body, _key, ifMatch) =>
-          postForm(`/v1/customizations/{no}/${step}`, { ifMatch, params: { no }, body })
+          postDynamicForm(`/v1/customizations/{no}/${step}`, { ifMatch, params: { no }, body })
         }
         changes={[]}
       />

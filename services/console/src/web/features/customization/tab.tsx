@@ -13,7 +13,7 @@ import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Field } from '../../parts/form/fields.ts';
+import type { FieldOf } from '../../parts/form/fields.ts';
 import { useMoney } from '../../parts/money.ts';
 import { Rows } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
@@ -24,7 +24,7 @@ const Request = () => {
   const s = useMessages(customizationPages);
   const r = useMessages(customizationMessages);
   const navigate = useNavigate();
-  const fields: Field[] = [
+  const fields: FieldOf<'/v1/customizations'>[] = [
     { kind: 'entry', of: 'sites', name: 'site', label: r('site') },
     { kind: 'line', name: 'title', label: s('titleField') },
     { kind: 'text', name: 'description', label: s('description') },
@@ -49,7 +49,7 @@ const ProtocolChange = () => {
   const r = useMessages(customizationMessages);
   const [nameOf, t] = [useNameOf(), useT()];
   const kinds = choicesOf(['MES', 'LIMS', 'CRM', 'WMS', 'PLM', 'QMS', 'OA', 'UDI']);
-  const fields: Field[] = [
+  const fields: FieldOf<'/v1/interface-changes'>[] = [
     { kind: 'pick', name: 'kind', label: s('protocol.kind'), choices: kinds, half: true },
     { kind: 'line', name: 'version', label: s('protocol.version'), half: true },
     {

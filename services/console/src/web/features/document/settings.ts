@@ -4,10 +4,10 @@ import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { useAudienceFields } from '../../parts/audience.tsx';
 import { choicesOf } from '../../parts/form/choices.ts';
-import type { Field } from '../../parts/form/fields.ts';
+import type { FieldOf } from '../../parts/form/fields.ts';
 
 /** What can change without a new revision. */
-export const useSettingsFields = (): Field[] => {
+export const useSettingsFields = (): FieldOf<'/v1/documents/{no}/settings'>[] => {
   const s = useMessages(trainingPages);
   const r = useMessages(trainingMessages);
   const me = useMe();

@@ -5,7 +5,7 @@ import { isEnded } from '@perennial/domain/ticket/rules';
 import { fieldSupportMessages } from '@perennial/features/field-work/messages';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { postForm } from '../../api/client.ts';
+import { postDynamicForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -64,7 +64,7 @@ const AddButtons = ({
           purpose,
         )}
         send={(body, idempotencyKey) =>
-          postForm('/v1/tickets/{no}/remote-sessions', { params: { no }, body, idempotencyKey })
+          postDynamicForm('/v1/tickets/{no}/remote-sessions', { params: { no }, body, idempotencyKey })
         }
         changes={changes}
       />
@@ -86,7 +86,7 @@ const AddButtons = ({
           },
         )}
         send={(body, idempotencyKey) =>
-          postForm('/v1/tickets/{no}/visits', { params: { no }, body, idempotencyKey })
+          postDynamicForm('/v1/tickets/{no}/visits', { params: { no }, body, idempotencyKey })
         }
         changes={changes}
       />

@@ -1,7 +1,7 @@
 import type { Query } from '@perennial/client/client';
 import type { sessionBodies, visitBodies } from '@perennial/features/field-work/model';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
-import { api, background, postForm } from '../../api/client.ts';
+import { api, background, postDynamicForm } from '../../api/client.ts';
 import { fetchAllPages } from '../../api/paging.ts';
 import { instantOf } from '../../api/user-time.ts';
 import { type Field, type Form, given } from '../../parts/form/fields.ts';
@@ -37,12 +37,12 @@ export const visitQuery = (id: string) =>
 export const visitStep =
   (id: string, step: keyof typeof visitBodies) =>
   (body: object, idempotencyKey: string = crypto.randomUUID(), ifMatch?: string) =>
-    postForm(`/v1/visits/{id}/${step}`, { params: { id }, body, idempotencyKey, ifMatch });
+    postDynamicForm(`/v1/visits/{id}/${step}`, { params: { id }, body, idempotencyKey, ifMatch });
 
 export const sessionStep =
   (id: string, step: keyof typeof sessionBodies) =>
   (body: object, idempotencyKey: string = crypto.randomUUID()) =>
-    postForm(`/v1/remote-sessions/{id}/${step}`, { params: { id }, body, idempotencyKey });
+    postDynamicForm(`/v1/remote-sessions/{id}/${step}`, { params: { id }, body, idempotencyKey });
 
 /** For steps without a form. They are sent one after the other, so that the last answer to a checklist item wins. */
 export const useStep = () => {
@@ -60,7 +60,7 @@ export const formOf = (...fields: Field[]): Form => ({
   bodyOf: (values) =>
     Object.fromEntries(
       fields.flatMap(({ name, kind, codec }) =>
-        Object.values(given(values, name)).map((text) => [
+        Object.values(given(values, name)).map((text = '') => [
           name,
           kind === 'instant' ? instantOf(text) : (codec?.write(text) ?? text),
         ]),

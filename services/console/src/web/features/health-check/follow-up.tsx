@@ -9,7 +9,7 @@ import { useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Field, Values } from '../../parts/form/fields.ts';
+import type { FieldOf, Values } from '../../parts/form/fields.ts';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 
 type Props = { check: HealthCheck; site: string; item: string; name: string; isPassed: boolean };
@@ -22,7 +22,7 @@ export const FollowUp = ({ check: { no, actions }, site, item, name, isPassed }:
   const left = actionKinds.filter((kind) => !own.some((one) => one.kind === kind));
   const isAction = ({ kind }: Values): boolean => kind !== 'ticket';
   const measured = { kind: 'number', hint: s('act.monitors'), optional: true } as const;
-  const fields: Field[] = [
+  const fields: FieldOf<'/v1/health-checks/{no}/actions'>[] = [
     {
       kind: 'choice',
       name: 'kind',

@@ -3,7 +3,7 @@ import { Group, Stack, Text } from '@mantine/core';
 import type { Call } from '@perennial/client/client';
 import { inboundMessages } from '@perennial/messages/inbound';
 import { useNavigate } from '@tanstack/react-router';
-import { postForm } from '../../api/client.ts';
+import { postDynamicForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useClockName, useMessages, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
@@ -76,7 +76,7 @@ export const LogCall = ({ call, onClose }: { call: Call; onClose: () => void }) 
           sender={callers.length === 1 ? callers[0] : undefined}
           isNewAddress={callers.length === 0 && number !== ''}
           tickets={callers.flatMap((caller) => caller.tickets)}
-          send={(body) => postForm('/v1/calls/{id}/log', { params: { id }, body })}
+          send={(body) => postDynamicForm('/v1/calls/{id}/log', { params: { id }, body })}
           onDone={({ ticket }) => {
             onClose();
             if (ticket) void navigate({ to: '/tickets/$no', params: { no: ticket } });

@@ -3,7 +3,7 @@ import { Alert, Anchor, Badge, Divider, Group, Image, Paper, Stack, Text, Title 
 import type { InboundMessage } from '@perennial/client/client';
 import { inboundMessages } from '@perennial/messages/inbound';
 import { useQuery } from '@tanstack/react-query';
-import { postForm } from '../../api/client.ts';
+import { postDynamicForm, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -186,7 +186,7 @@ export const MessageView = ({ id }: { id: string }) => {
               }
               ticket={triage?.reason === 'afterClosing' ? undefined : message.ticket}
               publicText={forwardedBy && text}
-              send={(body) => postForm('/v1/inbound/{id}/adopt', { params: { id }, body })}
+              send={(body) => postDynamicForm('/v1/inbound/{id}/adopt', { params: { id }, body })}
               onDone={() => undefined}
             />
           </>

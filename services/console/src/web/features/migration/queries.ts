@@ -8,7 +8,7 @@ import type {
 } from '@perennial/client/client';
 import type { MigrationCommandName } from '@perennial/domain/migration/run/commands/rules';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
-import { api, postForm } from '../../api/client.ts';
+import { api, postDynamicForm } from '../../api/client.ts';
 import { useFollowed } from '../../api/follow.ts';
 import { usePagedList } from '../../api/paging.ts';
 import { readAgain } from '../../api/refetch.ts';
@@ -70,7 +70,7 @@ export const useMigrationCommand = (no: string) => {
     idempotencyKey: string,
     ifMatch?: string,
   ) => {
-    const result = await postForm(`/v1/migrations/{no}/${name}`, {
+    const result = await postDynamicForm(`/v1/migrations/{no}/${name}`, {
       params: { no },
       body,
       idempotencyKey,

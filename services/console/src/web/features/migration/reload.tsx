@@ -31,7 +31,7 @@ const ReloadForm = ({ run, close }: Props & { close: () => void }) => {
   if (error) return <Failed error={error} />;
   if (!data) return <Loading />;
   const upload = uploadOf(data.plan);
-  const form: Form = {
+  const form: Form<{ plan?: string; reason?: string }> = {
     fields: [
       planField('migration', data.text),
       { kind: 'line', name: 'reason', label: t('common.reason'), optional: true },

@@ -9,7 +9,7 @@ import { useMe } from '../../api/me.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Field } from '../../parts/form/fields.ts';
+import type { FieldOf } from '../../parts/form/fields.ts';
 import { Failed } from '../../parts/state.tsx';
 
 export const OutsideWork = ({ contract: { id, from, timeZone } }: { contract: Contract }) => {
@@ -24,7 +24,7 @@ export const OutsideWork = ({ contract: { id, from, timeZone } }: { contract: Co
   const mayWrite = can('outside-work.write') && from <= today;
   if (!mayWrite && !data?.items.length) return null;
   const choices = categories.map((value) => ({ value, label: categoryName(value, locale) }));
-  const fields: Field[] = [
+  const fields: FieldOf<'/v1/contracts/{id}/outside-work'>[] = [
     { kind: 'line', name: 'title', label: o('title') },
     { kind: 'date', name: 'on', label: o('on'), initially: today, half: true },
     { kind: 'pick', name: 'category', label: o('category'), choices, initially: 'desk', half: true },

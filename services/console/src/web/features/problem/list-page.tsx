@@ -12,7 +12,7 @@ import { useMessages } from '../../i18n/hooks.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Field } from '../../parts/form/fields.ts';
+import type { FieldOf } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
@@ -24,7 +24,7 @@ const { useSearch, useNavigate } = getRouteApi('/problems');
 const Open = () => {
   const s = useMessages(problemPages);
   const navigate = useNavigate();
-  const fields: Field[] = [
+  const fields: FieldOf<'/v1/problems'>[] = [
     { kind: 'line', name: 'title', label: s('name') },
     {
       kind: 'line',

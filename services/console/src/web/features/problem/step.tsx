@@ -2,14 +2,14 @@
 import type { ProblemRecord } from '@perennial/client/client';
 import { problemMessages, problemPages } from '@perennial/features/problem/messages';
 import { causeCategories, mayTake, problemActionKinds, stepNeeds } from '@perennial/features/problem/rules';
-import { postForm } from '../../api/client.ts';
+import { postDynamicForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import { type Codec, type Field, linesOf } from '../../parts/form/fields.ts';
+import { type Codec, type Field, type FieldOf, linesOf } from '../../parts/form/fields.ts';
 import { ticketNumbers } from './parts.tsx';
 
 type Name = keyof typeof stepNeeds;
@@ -20,24 +20,24 @@ const lines: Codec = {
 };
 
 /** `from` is what the form starts with. */
-type StepForm = { fields: Field[]; from?: object | undefined; intro?: string; submit?: string };
+type StepForms = {
+  [Step in Name]: {
+    fields: FieldOf<`/v1/problems/{no}/${Step}`>[];
+    from?: object | undefined;
+    intro?: string;
+    submit?: string;
+  };
+};
 
-const useForms = ({
-  title,
-  owner,
-  workaround,
-  statement,
-  cause,
-  incidents,
-}: ProblemRecord): Record<Name, StepForm> => {
+const useForms = ({ title, owner, workaround, statement, cause, incidents }: ProblemRecord): StepForms => {
   const nameOf = useNameOf();
   const s = useMessages(problemPages);
   const p = useMessages(problemMessages);
   const language = useLocale();
-  const reason: Field = { kind: 'text', name: 'reason', label: s('reason') };
-  const person: Field = { kind: 'entry', of: 'people', name: 'owner', label: s('owner') };
+  const reason = { kind: 'text', name: 'reason', label: s('reason') } as const;
+  const person = { kind: 'entry', of: 'people', name: 'owner', label: s('owner') } as const;
   const choices = choicesOf(causeCategories, (one) => p(`category.${one}`));
-  const category: Field = { kind: 'pick', name: 'category', label: s('category'), choices };
+  const category = { kind: 'pick', name: 'category', label: s('category'), choices } as const;
   const contracts = [...new Set(incidents.map(({ contract }) => contract))];
   return {
     'accept': { fields: [person] },
@@ -155,10 +155,10 @@ export const Step = ({ problem, name, primary }: { problem: ProblemRecord; name:
       {...texts}
       variant={primary ? 'filled' : 'default'}
       label={s(`step.${name}`)}
-      form={bind(fields, from)}
+      form={bind<Field>(fields, from)}
       edits={`problem/${problem.no}`}
       send={(body, _key, ifMatch) =>
-        postForm(`/v1/problems/{no}/${name}`, { ifMatch, params: { no: problem.no }, body })
+        postDynamicForm(`/v1/problems/{no}/${name}`, { ifMatch, params: { no: problem.no }, body })
       }
       changes={['problems']}
     />

@@ -11,7 +11,7 @@ import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
-import { type Field, linesOf, type Values } from '../../parts/form/fields.ts';
+import { type Decoration, linesOf, type Values } from '../../parts/form/fields.ts';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { formFor } from './links.ts';
@@ -139,7 +139,7 @@ export const Prerequisites = ({ service, sites }: { service: Service; sites: rea
 export const prerequisitesField = (
   service: Service,
   sitesOf = ({ site }: Values): string[] => linesOf(site),
-): Field => ({
+): Decoration => ({
   kind: 'slot',
   name: 'prerequisites',
   label: '',

@@ -80,9 +80,11 @@ export const RegisterImport = ({ register: fixed }: { register?: RegisterName })
   const preview = async (values: Values) => {
     if (!file) throw new Error(t('common.chooseAFile'));
     const register = registerNames.find((name) => name === values.register) ?? 'people';
+    const dateOrder = (['dmy', 'mdy'] as const).find((one) => one === values.dateOrder);
     const options = {
-      replace: `${values.mode === 'replace'}`,
-      ...given(values, 'sheet', 'encoding', 'dateOrder'),
+      replace: `${values.mode === 'replace'}` as const,
+      ...given(values, 'sheet', 'encoding'),
+      ...(dateOrder && { dateOrder }),
     };
     const request = { register, file, options };
     try {

@@ -11,7 +11,7 @@ import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { scaled } from '../../parts/form/codecs.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Field } from '../../parts/form/fields.ts';
+import type { FieldOf } from '../../parts/form/fields.ts';
 
 /** A change by more than this share is probably a typing error. */
 const doubtfulChange = 0.3;
@@ -41,7 +41,7 @@ export const Renew = ({
   const term = latest && latest.from > contract.to ? latest : nextTerm(contract);
   const fee = reviewOffer?.fees[0] ?? latest?.fee ?? contract.annualFee?.amount;
   const title = localTitle(contract, locale);
-  const fields: Field[] = [
+  const fields: FieldOf<'/v1/contracts/{id}/renewal'>[] = [
     {
       kind: 'number',
       name: 'fee',

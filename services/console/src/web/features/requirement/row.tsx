@@ -3,7 +3,7 @@ import { Badge, Group, Stack, Text } from '@mantine/core';
 import type { Requirement, RequirementList } from '@perennial/client/client';
 import { requirementMessages } from '@perennial/features/requirement/messages';
 import { stringify } from 'yaml';
-import { postForm } from '../../api/client.ts';
+import { postDynamicForm, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
@@ -41,7 +41,7 @@ const Actions = ({ requirement, modules }: Props) => {
           intro={!isOwner && <Note>{r('ownHint')}</Note>}
           form={form}
           send={(body, _key, ifMatch) =>
-            postForm('/v1/requirements/{id}/edit', { params: { id }, body, ifMatch })
+            postDynamicForm('/v1/requirements/{id}/edit', { params: { id }, body, ifMatch })
           }
           answer={showWarnings}
         />

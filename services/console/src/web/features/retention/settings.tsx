@@ -4,7 +4,7 @@ import type { Retention } from '@perennial/client/client';
 import { periodText, retentionMessages } from '@perennial/features/retention/messages';
 import { maxDays, minDays, type RetentionKind, retentionKinds } from '@perennial/features/retention/rules';
 import { useQuery } from '@tanstack/react-query';
-import { api, postForm } from '../../api/client.ts';
+import { api, postDynamicForm, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
@@ -84,7 +84,7 @@ const ChangePeriod = ({ kind, days }: { kind: RetentionKind; days: number | unde
         }),
       }}
       edits={`retention/${tenant}`}
-      send={(body, _key, ifMatch) => postForm('/v1/retention', { ifMatch, body })}
+      send={(body, _key, ifMatch) => postDynamicForm('/v1/retention', { ifMatch, body })}
       changes={queryKey}
     />
   );

@@ -14,7 +14,7 @@ export type Test = RevalidationDetail['tests'][number];
 const changes = ['revalidations'];
 
 /** These only add to a pack, so testers who work at the same time do not conflict. */
-const requestOf = (no: string, body: object) => ({ params: { no }, body, ifMatch: undefined });
+const requestOf = <B extends object>(no: string, body: B) => ({ params: { no }, body, ifMatch: undefined });
 
 const useEditionWarning = ({ state }: RevalidationDetail): Field[] => {
   const s = useMessages(packPages);

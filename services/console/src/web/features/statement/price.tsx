@@ -9,10 +9,10 @@ import { useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
-import { bind, type Json } from '../../parts/form/bind.ts';
+import { bind } from '../../parts/form/bind.ts';
 import { scaled } from '../../parts/form/codecs.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Field } from '../../parts/form/fields.ts';
+import type { NamedField } from '../../parts/form/fields.ts';
 import { Note } from '../../parts/note.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { contractsQuery } from '../contract/index.ts';
@@ -21,7 +21,7 @@ import { contractsQuery } from '../contract/index.ts';
 export const usePriceField = (
   customer: string | undefined,
   site?: string,
-): { field: Field; currency: string } => {
+): { field: NamedField<'price'>; currency: string } => {
   const a = useMessages(accountMessages);
   const own = (useQuery(contractsQuery).data ?? [])
     .filter((one) => one.customer === customer)
@@ -58,7 +58,7 @@ type Work = {
 
 export const SetPrice = ({ of, no, customer, site, price }: Work & Pick<WorkPrice, 'price'>) => {
   const [a, { field, currency }] = [useMessages(accountMessages), usePriceField(customer, site)];
-  const send = (body: Json) =>
+  const send = (body: { price?: unknown }) =>
     of === 'visits'
       ? postForm('/v1/visits/{id}/price', { params: { id: no }, body })
       : postForm(`/v1/${of}/{no}/price`, { params: { no }, body });

@@ -12,7 +12,7 @@ import { BackLink } from '../../parts/back-link.tsx';
 import { DataTable } from '../../parts/data-table.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { bind } from '../../parts/form/bind.ts';
-import type { Field } from '../../parts/form/fields.ts';
+import type { FieldOf } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { useInstant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
@@ -30,7 +30,7 @@ const AnswerForm = ({ survey: { no, kind } }: { survey: Survey }) => {
   const client = useQueryClient();
   const choices = scores.toReversed().map((n) => ({ value: `${n}`, label: s(`score.${n}`) }));
   const questions = questionsOf(kind).map(
-    (name): Field => ({
+    (name): FieldOf<'/v1/surveys/{no}/answer'> => ({
       name: `scores.${name}`,
       label: v(`question.${name}`),
       choices,

@@ -3,7 +3,7 @@
 import type { ClockExplanation, TicketDetail, TimelineEvent } from '@perennial/client/client';
 import type { PostedCommand } from '@perennial/domain/ticket/rules';
 import { queryOptions, useMutation, useMutationState, useQueryClient } from '@tanstack/react-query';
-import { api, postForm } from '../../api/client.ts';
+import { api, postDynamicForm } from '../../api/client.ts';
 import { fetchAllPages } from '../../api/paging.ts';
 import { queries } from '../../api/reporting.ts';
 import { plansKey } from './plan/query.ts';
@@ -61,7 +61,7 @@ export const useTicketCommand = (no: string) => {
   return useMutation({
     mutationKey: keyOf(no),
     mutationFn: ({ command, body, key, ifMatch }: Command) =>
-      postForm(`/v1/tickets/{no}/${command}`, { params: { no }, body, idempotencyKey: key, ifMatch }),
+      postDynamicForm(`/v1/tickets/{no}/${command}`, { params: { no }, body, idempotencyKey: key, ifMatch }),
     onSettled: (_, error) => {
       void client.invalidateQueries({ queryKey: plansKey });
       const refetched = Promise.all([

@@ -5,7 +5,7 @@ import type { Course } from '@perennial/client/client';
 import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { postForm } from '../../api/client.ts';
+import { type BodyName, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { coursesQuery, documentsQuery } from '../../api/training.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
@@ -13,16 +13,20 @@ import { useAudienceFields, useAudienceText } from '../../parts/audience.tsx';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Field } from '../../parts/form/fields.ts';
+import type { FieldOf, NamedField } from '../../parts/form/fields.ts';
 import { ItemLink } from './item-link.tsx';
 
-const useCourseFields = (): Field[] => {
+/** What a new and an edited course have in common. */
+type CourseName = BodyName<'/v1/courses'> & BodyName<'/v1/courses/{id}'>;
+type CourseField = NamedField<CourseName>;
+
+const useCourseFields = (): CourseField[] => {
   const s = useMessages(trainingPages);
   const r = useMessages(trainingMessages);
   const me = useMe();
   const { data } = useQuery(documentsQuery);
   const choices = data?.items.map(({ no, title }) => ({ value: no, label: `${no} ${title}` })) ?? [];
-  const number = (name: string, label: string, initially: string): Field => ({
+  const number = (name: CourseName, label: string, initially: string): CourseField => ({
     kind: 'number',
     name,
     label,
@@ -57,7 +61,7 @@ export const EditCourse = ({
   const t = useT();
   const s = useMessages(trainingPages);
   const fields = useCourseFields();
-  const more: Field[] = [
+  const more: FieldOf<'/v1/courses/{id}'>[] = [
     { kind: 'flag', name: 'retired', label: s('course.retire'), optional: true },
     { kind: 'line', name: 'reason', label: t('common.reason') },
   ];

@@ -10,7 +10,7 @@ import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import { type Field, linesOf, type Values } from '../../parts/form/fields.ts';
+import { type FieldOf, linesOf, type Values } from '../../parts/form/fields.ts';
 import { usePriceField } from '../statement/index.ts';
 
 /** The value's first line names the customer, so that choosing another one clears the ticks. */
@@ -50,7 +50,7 @@ export const RecordHeld = () => {
   const [s, r, { can }] = [useMessages(trainingPages), useMessages(trainingMessages), useMe()];
   const [customer, setCustomer] = useState<string>();
   const { field: price, currency } = usePriceField(customer);
-  const fields: Field[] = [
+  const fields: FieldOf<'/v1/held-trainings'>[] = [
     { kind: 'entry', of: 'customers', name: 'customer', label: r('field.customer') },
     { kind: 'line', name: 'title', label: s('held.title') },
     { kind: 'date', name: 'heldOn', label: s('held.on'), initially: dayAt(Date.now()), half: true },

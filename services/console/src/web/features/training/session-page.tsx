@@ -12,7 +12,7 @@ import { DataTable } from '../../parts/data-table.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Field } from '../../parts/form/fields.ts';
+import type { NamedField } from '../../parts/form/fields.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
@@ -31,7 +31,7 @@ const Actions = ({ session }: { session: TrainingSession }) => {
   const fields = useSessionFields(session);
   const { no, startsAt, minutes, method, location, trainer, upcoming, attendees } = session;
   const [params, changes] = [{ no }, ['training']];
-  const reason: Field = { kind: 'line', name: 'reason', label: t('common.reason') };
+  const reason: NamedField<'reason'> = { kind: 'line', name: 'reason', label: t('common.reason') };
   const record = {
     startsAt,
     minutes,

@@ -6,7 +6,7 @@ import { trainingMethods } from '@perennial/domain/people/training/rules';
 import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { api, postForm } from '../../api/client.ts';
+import { api, type BodyName, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { usePagedList } from '../../api/paging.ts';
@@ -16,7 +16,7 @@ import { DataTable } from '../../parts/data-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Field } from '../../parts/form/fields.ts';
+import type { NamedField } from '../../parts/form/fields.ts';
 import { useStart } from '../../parts/form/start.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
@@ -35,7 +35,9 @@ export const SessionBadge = ({ state }: Pick<TrainingSession, 'state'>) => (
   </Badge>
 );
 
-export const useSessionFields = (session?: TrainingSession): Field[] => {
+export const useSessionFields = (
+  session?: TrainingSession,
+): NamedField<Exclude<BodyName<'/v1/training-sessions/{no}'>, 'reason'>>[] => {
   const s = useMessages(trainingPages);
   const r = useMessages(trainingMessages);
   const me = useMe();

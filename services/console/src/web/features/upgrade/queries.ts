@@ -3,7 +3,7 @@ import type { Query, SiteUpgrade, UpgradeDetail, UpgradeProgress } from '@perenn
 import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
 import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
-import { api, background, postForm } from '../../api/client.ts';
+import { api, background, postDynamicForm } from '../../api/client.ts';
 import { useFollowed } from '../../api/follow.ts';
 import { firstPage, usePagedList } from '../../api/paging.ts';
 import { readAgain } from '../../api/refetch.ts';
@@ -73,7 +73,7 @@ export const useUpgradeProgress = (no: string) => {
 export const useUpgradeCommand = (no: string) => {
   const client = useQueryClient();
   return async (name: PostedUpgradeCommand, body: object, idempotencyKey: string): Promise<void> => {
-    await postForm(`/v1/upgrades/{no}/${name}`, { params: { no }, body, idempotencyKey });
+    await postDynamicForm(`/v1/upgrades/{no}/${name}`, { params: { no }, body, idempotencyKey });
     await client.invalidateQueries({ queryKey: keyOf(no) });
   };
 };
@@ -81,7 +81,11 @@ export const useUpgradeCommand = (no: string) => {
 export const useSiteCommand = (no: string, site: string) => {
   const client = useQueryClient();
   return async (name: SiteCommandName, body: object, idempotencyKey: string): Promise<void> => {
-    await postForm(`/v1/upgrades/{no}/sites/{site}/${name}`, { params: { no, site }, body, idempotencyKey });
+    await postDynamicForm(`/v1/upgrades/{no}/sites/{site}/${name}`, {
+      params: { no, site },
+      body,
+      idempotencyKey,
+    });
     await client.invalidateQueries({ queryKey: keyOf(no) });
   };
 };

@@ -103,7 +103,7 @@ export const TaskForm = ({
     },
     { kind: 'files', name: 'attachments', label: m('attachments'), optional: true },
   ];
-  const bodyOf = (values: Values): object => ({
+  const bodyOf = (values: Values) => ({
     ...given(values, 'result', 'note'),
     ...(isDone(values) && { ...given(values, 'value'), file, isFresh: Boolean(values.isFresh) }),
     attachments: linesOf(values.attachments),

@@ -4,6 +4,7 @@
  */
 import { instantOf, localTimeOf } from '../../api/user-time.ts';
 import {
+  type BodyFrom,
   type Codec,
   type Field,
   type Form,
@@ -95,9 +96,9 @@ const applyValues = (fields: readonly Field[], record: unknown, values: Values):
 };
 
 /** The body is the whole record with the user's changes. A field without a stored value starts with its `initially`. */
-export const bind = (fields: readonly Field[], record: unknown): Form<Json> => ({
+export const bind = <const F extends Field>(fields: readonly F[], record: unknown): Form<BodyFrom<F>> => ({
   fields: fields.map((field) =>
     valueAt(record, field.name) === undefined ? field : { ...field, initially: textOf(field, record) },
   ),
-  bodyOf: (values) => applyValues(fields, record, values),
+  bodyOf: (values) => applyValues(fields, record, values) as BodyFrom<F>,
 });

@@ -1,6 +1,7 @@
 /** Form definitions. Values are the strings as typed; `bodyOf` turns them into a request body. */
-import type { FieldError } from '@perennial/client/client';
+import type { FieldError, Path } from '@perennial/client/client';
 import type { ReactNode } from 'react';
+import type { BodyName } from '../../api/client.ts';
 import type { Kind } from '../../api/directory.ts';
 
 export type Choice = { value: string; label: string };
@@ -68,6 +69,22 @@ export type Field = Common &
     | { kind: 'checks'; choices: readonly Choice[] }
   );
 
+/** Fields without a value may have any name. */
+export type Decoration = Field & { kind: 'heading' | 'slot' | 'note' };
+
+/** A field whose name is `Name`, or a dotted path below it. */
+export type NamedField<Name extends string> = Decoration | (Field & { name: Name | `${Name}.${string}` });
+
+/** A field of this route's request body. */
+export type FieldOf<P extends Path<'post'>> = NamedField<BodyName<P>>;
+
+type RootOf<Name> = Name extends `${infer Root}.${string}` ? Root : Name;
+
+/** The body that these fields make. */
+export type BodyFrom<F extends Field> = Partial<
+  Record<RootOf<Exclude<F, { kind: Decoration['kind'] }>['name']> & string, unknown>
+>;
+
 export type Values = Readonly<Record<string, string>>;
 
 export type Form<B extends object = object> = {
@@ -104,10 +121,10 @@ export const isOptional = ({ optional = false }: Field, values: Values): boolean
   typeof optional === 'function' ? optional(values) : optional;
 
 /** The named values, trimmed, without the empty ones. */
-export const given = (values: Values, ...names: string[]): Record<string, string> =>
+export const given = <Name extends string>(values: Values, ...names: Name[]): Partial<Record<Name, string>> =>
   Object.fromEntries(
     names.flatMap((name) => {
       const value = values[name]?.trim() ?? '';
       return value === '' ? [] : [[name, value]];
     }),
-  );
+  ) as Partial<Record<Name, string>>;

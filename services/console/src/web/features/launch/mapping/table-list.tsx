@@ -9,7 +9,7 @@ import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { planFormMessages } from '@perennial/messages/plan-form';
 import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useMemo, useState } from 'react';
-import { postForm } from '../../../api/client.ts';
+import { postDynamicForm, postForm } from '../../../api/client.ts';
 import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
@@ -39,7 +39,7 @@ type Schemas = Record<'source' | 'target', SchemaInfo>;
 type Line = Pick<Pair, 'from' | 'entry'> & { status: keyof typeof colors; n: number };
 
 const introspect = (body: object) =>
-  joining(body, (idempotencyKey) => postForm('/v1/migrations/introspect', { body, idempotencyKey }));
+  joining(body, (idempotencyKey) => postDynamicForm('/v1/migrations/introspect', { body, idempotencyKey }));
 
 /** Tables that the run creates do not exist yet, so only the plan's check can describe them. */
 const fetchSchemas = async (

@@ -2,7 +2,7 @@ import type { Translate } from '../../../i18n/hooks.ts';
 import { type Form, given } from '../../../parts/form/fields.ts';
 
 /** One reply or internal note for several tickets. */
-export const updateForm = (t: Translate): Form => ({
+export const updateForm = (t: Translate): Form<{ text?: string; visibility?: string }> => ({
   fields: [
     {
       kind: 'choice',

@@ -156,7 +156,7 @@ export const RefileForm = ({ ticket, onClose }: Props) => {
     { kind: 'heading', name: 'messages', label: s('refile.messages'), hint: s('refile.messagesHint') },
     ...messages.map(checkboxOf),
   ];
-  const bodyOf = (values: Values): object => ({
+  const bodyOf = (values: Values) => ({
     ...given(values, 'site', 'title'),
     requester: values.reader === 'same' ? ticket.requester : given(values, ...requesterKeys),
     ...(values.reportedAt && { reportedAt: instantOf(values.reportedAt) }),
