@@ -1,13 +1,9 @@
 /** Queues the collection of evidence for a P1 or P2, in the transaction that stores its events. */
-import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { collectsAutomatically } from '@perennial/domain/collector/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { scheduleJob } from '../job/write.ts';
-
-/** `untold`: the event is imported history. */
-type TicketChange = { record: TicketRecord; event: TicketEvent; untold?: boolean | undefined };
+import type { TicketChange } from '../ticket/change.ts';
 
 /** After `placed`, the job collects only if the ticket has no evidence of its present site. */
 const causes: Partial<Record<string, 'placed' | 'raised'>> = {

@@ -1,18 +1,15 @@
 /** Starts and ends a ticket's paging in the transaction of its events, so that neither can be lost. */
 
-import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import { type PageEnding, pageChannelKinds } from '@perennial/domain/paging/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isUnresolved } from '@perennial/domain/ticket/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
+import type { TicketChange } from '../ticket/change.ts';
 import { sameOutage } from '../ticket/same-outage.ts';
 import { isOutagePaged } from './paged-outage.ts';
 import { endPaging, ofSubject, startPaging } from './write.ts';
-
-/** `untold`: the event is past, and notifies nobody. */
-type TicketChange = { record: TicketRecord; event: TicketEvent; untold?: boolean | undefined };
 
 const effects: Partial<Record<EventKind, 'start' | PageEnding>> = {
   opened: 'start',

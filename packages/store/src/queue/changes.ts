@@ -32,7 +32,7 @@ const pipelineFor = (names: WatchedCollection[]): mongo.Document[] => {
   const becomesDue = {
     ...updatesOf('dueAt'),
     $or: [{ [`${updated}.dueAt`]: { $exists: true } }, { [`${updated}.state`]: 'queued' }],
-    // Whoever could lease the row has been woken for it, and has then seen when the lease ends.
+    // Every loop that could lease the row was woken for it, and has then seen when the lease ends.
     [`${updated}.leaseId`]: { $exists: false },
   };
   const written = { operationType: { $in: ['insert', 'replace'] } };

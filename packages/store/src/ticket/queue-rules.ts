@@ -1,12 +1,11 @@
 /** Queues a job for each rule that a ticket's events trigger, in the transaction that stores the events. */
-import type { TicketEvent } from '@perennial/domain/audit/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { ruleTriggers, type TicketRule } from '@perennial/domain/ticket-rule/rules';
 import { runId, runsFor } from '@perennial/domain/ticket-rule/runs';
 import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { scheduleJob } from '../job/write.ts';
+import type { TicketChange } from './change.ts';
 
 /** How long a process caches which tenants have rules. The others' transactions need no extra read. */
 export const ruleCacheMs = 1_000;
@@ -21,9 +20,6 @@ const tenantsWithRules = async (rows: Collections): Promise<ReadonlySet<string>>
   caches.set(rows, { readAt, tenants });
   return tenants;
 };
-
-/** `untold`: the event is imported history. */
-type TicketChange = { record: TicketRecord; event: TicketEvent; untold?: boolean | undefined };
 
 export const queueRules = async (
   { rows, now }: StoreContext,

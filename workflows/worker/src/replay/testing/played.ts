@@ -1,5 +1,4 @@
 /** A ticket on the stage, and what a path may do to it. */
-import { setTimeout as wait } from 'node:timers/promises';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope, CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -9,6 +8,7 @@ import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { type ATicket, aTicket } from '@perennial/testkit/flow/a-ticket';
 import { aCommand } from '@perennial/testkit/flow/command';
+import { waitFor } from '../../testing/wait-for.ts';
 import type { Queues, Stage } from './stage.ts';
 import { type Mark, missingMark } from './story.ts';
 
@@ -24,11 +24,6 @@ export type Played = {
   skipTime: () => Promise<void>;
   /** Waits until the store has the event, at most 40 s. */
   until: (mark: Mark) => Promise<void>;
-};
-
-export const waitFor = async (what: string, holds: () => Promise<boolean>): Promise<void> => {
-  for (const end = Date.now() + 40_000; Date.now() < end; await wait(50)) if (await holds()) return;
-  throw new Error(`waited 40 s in vain for: ${what}`);
 };
 
 const skipTime = async ({ client }: Stage, workflowId: string): Promise<void> => {

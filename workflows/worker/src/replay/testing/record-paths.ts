@@ -1,6 +1,6 @@
+import { waitFor } from '../../testing/wait-for.ts';
 import { fileNames, textOf } from './history-file.ts';
 import type { Path } from './path.ts';
-import { waitFor } from './played.ts';
 import { openStage, type Stage } from './stage.ts';
 
 /** Every run of a workflow, the first one first. */

@@ -2,7 +2,7 @@
 import type { ApprovalEventKind } from '@perennial/domain/approval/rules';
 import type { Signing } from '@perennial/testkit/flow/sign';
 import { type Asked, type OpenApproval, openApproval } from '../../../testing/approval.ts';
-import { waitFor } from '../../testing/played.ts';
+import { waitFor } from '../../../testing/wait-for.ts';
 import type { Stage } from '../../testing/stage.ts';
 
 export type ApprovalPath = {

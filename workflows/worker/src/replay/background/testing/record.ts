@@ -15,8 +15,8 @@ import { startJob } from '@perennial/temporal/start-job';
 import { startStack } from '@perennial/testkit/stack/start';
 import { NativeConnection, Worker } from '@temporalio/worker';
 import { bundleWorkflows } from '../../../bundle.ts';
+import { waitFor } from '../../../testing/wait-for.ts';
 import { readHistories, textOf, writeHistories } from '../../testing/history-file.ts';
-import { waitFor } from '../../testing/played.ts';
 
 const folder = join(import.meta.dirname, '../histories');
 const recorded = readHistories(folder);

@@ -1,8 +1,9 @@
 /** Signals, other types of ticket, and a run that hands over to the next. */
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { aCommand, aPlan, customer } from '@perennial/testkit/flow/command';
+import { waitFor } from '../../../testing/wait-for.ts';
 import type { Path } from '../path.ts';
-import { openTicket, type Played, waitFor } from '../played.ts';
+import { openTicket, type Played } from '../played.ts';
 import { freshQueues, type Stage } from '../stage.ts';
 
 const burst = 500;

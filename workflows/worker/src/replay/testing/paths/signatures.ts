@@ -2,8 +2,9 @@
 import { systemActor } from '@perennial/domain/scope/rules';
 import { someTerms } from '@perennial/testkit/flow/a-ticket';
 import { approvalNamed } from '../../../testing/approval.ts';
+import { waitFor } from '../../../testing/wait-for.ts';
 import type { Path } from '../path.ts';
-import { openTicket, waitFor } from '../played.ts';
+import { openTicket } from '../played.ts';
 import type { Stage } from '../stage.ts';
 import { allPassed, propose, toWork } from '../steps.ts';
 import type { Mark } from '../story.ts';
