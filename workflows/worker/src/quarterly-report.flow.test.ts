@@ -6,9 +6,9 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Signing } from '@perennial/testkit/flow/sign';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { waitFor } from './replay/testing/played.ts';
 import { approvalNamed } from './testing/approval.ts';
 import { type FlowWorld, startFlowWorld } from './testing/flow-world.ts';
+import { waitFor } from './testing/wait-for.ts';
 
 const timeZone = 'Asia/Shanghai';
 const period = lastQuarter(Date.now(), timeZone);

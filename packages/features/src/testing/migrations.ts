@@ -1,7 +1,7 @@
 /** Stands in for the workflows and the workers of migrations: the real reducer, and answers by script. */
 import { isApplied } from '@perennial/definitions/flow/command-ids';
 import { refusalOf } from '@perennial/definitions/migration/allow';
-import { apply, begin } from '@perennial/definitions/migration/apply';
+import { apply, initialState } from '@perennial/definitions/migration/apply';
 import type { WorkflowState } from '@perennial/definitions/migration/state';
 import { DomainError, refusedBy } from '@perennial/domain/errors';
 import type { JobAnswer } from '@perennial/domain/migration/job/answer';
@@ -50,7 +50,8 @@ export const migrationDouble = (store: Store, now: () => number) => {
   const handle: MigrationDeps['command'] = async (workflowId, given) => {
     if (outside.away) throw unavailable();
     const known = states.get(workflowId);
-    const state = known ?? begin({ record: await stored(workflowId) }, { id: workflowId, runId: 'run' });
+    const state =
+      known ?? initialState({ record: await stored(workflowId) }, { id: workflowId, runId: 'run' });
     if (isApplied(state, given)) return;
     const refusal = refusalOf(state, given);
     if (refusal) throw refusedBy('migration.refused', refusal, refusals[refusal]);

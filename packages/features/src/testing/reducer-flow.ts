@@ -2,8 +2,8 @@
 
 import { withCommandId } from '@perennial/definitions/flow/command-ids';
 import { actionRefusal } from '@perennial/definitions/ticket/action';
-import { applied } from '@perennial/definitions/ticket/allow';
-import { apply, begin } from '@perennial/definitions/ticket/apply';
+import { isApplied } from '@perennial/definitions/ticket/allow';
+import { apply, initialState } from '@perennial/definitions/ticket/apply';
 import type { TicketInput } from '@perennial/definitions/ticket/contract';
 import { planRequestsOf } from '@perennial/definitions/ticket/forecast';
 import type { ReducerEvent, TicketState } from '@perennial/definitions/ticket/state';
@@ -23,7 +23,7 @@ export const reducerFlow = (store: Store, now: () => number) => {
   const applications: { workflowId: string; id: string }[] = [];
   const begun = async (workflowId: string): Promise<TicketState | undefined> => {
     for (const row of await store.starts.lease(now(), 1, 1_000)) {
-      if (isInput(row.input)) states.set(row.workflowId, begin(row.input));
+      if (isInput(row.input)) states.set(row.workflowId, initialState(row.input));
       await store.starts.done(row.id);
     }
     return states.get(workflowId);
@@ -48,7 +48,7 @@ export const reducerFlow = (store: Store, now: () => number) => {
   const take = async ({ workflowId, envelope }: Given): Promise<TicketRecord> => {
     const state = await begun(workflowId);
     if (!state) throw new DomainError('ticket.archived', coded({ message: 'there is no such workflow' }));
-    if (applied(state, envelope)) return state.record;
+    if (isApplied(state, envelope)) return state.record;
     const no = actionRefusal(state, envelope);
     if (no) throw new DomainError(no.code, no, no.details);
     applications.push({ workflowId, id: envelope.id });

@@ -1,8 +1,8 @@
 /** Stands in for the workflows of upgrades and their sites: the real reducers, whose work nobody does. */
 import { refusalOf as siteRefusalOf } from '@perennial/definitions/site-upgrade/allow';
-import { apply as applySite, begin as beginSite } from '@perennial/definitions/site-upgrade/apply';
+import { apply as applySite, initialState as beginSite } from '@perennial/definitions/site-upgrade/apply';
 import { refusalOf } from '@perennial/definitions/upgrade/allow';
-import { apply, begin } from '@perennial/definitions/upgrade/apply';
+import { apply, initialState } from '@perennial/definitions/upgrade/apply';
 import { type DomainError, refusedBy } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { upgradeRefusals } from '@perennial/domain/upgrade/run/refusals/rules';
@@ -36,7 +36,7 @@ export const upgradeDouble = (store: Store, now: () => number) => {
       const { tenant = '', no = '' } = parseWorkflowId(workflowId) ?? {};
       const record = await store.upgrades.get(scopeOf(tenant), no);
       if (!record) throw new Error(`nothing is stored behind ${workflowId}`);
-      const state = begin({ record }, { id: workflowId, runId: 'run' });
+      const state = initialState({ record }, { id: workflowId, runId: 'run' });
       const refusal = refusalOf(state, given);
       if (refusal) throw refused(refusal, upgradeRefusals[refusal]);
       const next = apply(

@@ -1,5 +1,5 @@
 /** Writes large records to a real store: as incremental parts, or in full if the base revision is missing. */
-import { projecting } from '@perennial/definitions/migration/project';
+import { readModelWriter } from '@perennial/definitions/migration/project';
 import type { Part } from '@perennial/domain/flow/parts/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
@@ -34,7 +34,7 @@ test('the store has every table and finding, though little is sent; without its 
     origin: () => ({ workflowId: record.workflow.id, runId: 'run' }),
     planOf: async () => undefined,
   });
-  const project = projecting({
+  const project = readModelWriter({
     projectMigration: (projection, ...parts: Part[]) => {
       sent.push(Buffer.byteLength(JSON.stringify([projection, ...parts])));
       return write(projection, ...parts);

@@ -126,7 +126,7 @@ const openSite = async (plan, { row = {}, target = {}, others = [], secrets = {}
         baseline: {},
         before: {},
       };
-      driver.feed({
+      driver.dispatch({
         type: 'answered',
         key: driver.state().current.key,
         answer: await call(activities[does] ?? 'runStep', input),
@@ -134,7 +134,7 @@ const openSite = async (plan, { row = {}, target = {}, others = [], secrets = {}
     }
     const { key } = driver.state().release ?? {};
     if (key)
-      driver.feed({
+      driver.dispatch({
         type: 'released',
         result: { type: 'answered', key, answer: await call('releaseWriters') },
       });

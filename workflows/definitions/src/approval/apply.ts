@@ -141,7 +141,7 @@ export const apply = (before: WorkflowState, what: ReducerEvent, now: number): W
       };
     case 'reflush':
       return { ...before, reflush: true };
-    case 'told':
+    case 'signal-sent':
       return { ...before, told: what.what };
     default: {
       const draft = draftOf(before, now);

@@ -35,7 +35,7 @@ const missing = ({ t, name, list }: DetailsWriter, record: ApprovalRecord): stri
   ]);
 };
 
-export const detailsOf = (record: ApprovalRecord, display: Display = workflowDisplay()): string => {
+export const currentDetails = (record: ApprovalRecord, display: Display = workflowDisplay()): string => {
   const w = detailsWriter(display);
   const { t, time } = w;
   const { no, customer, title, state, record: subject, policy, author, signatures, delegations } = record;

@@ -34,7 +34,7 @@ export type ReducerEvent =
   | { type: 'flushing' }
   | { type: 'flushed'; seq: number }
   | { type: 'reflush' }
-  | { type: 'told'; what: string };
+  | { type: 'signal-sent'; what: string };
 
 /** How many ids of commands and signatures travel along. */
 export const remembered = 256;

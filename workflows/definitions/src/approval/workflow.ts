@@ -40,7 +40,7 @@ import {
   signedSignal,
 } from './contract.ts';
 import { nextDeadline } from './deadlines.ts';
-import { detailsOf } from './details.ts';
+import { currentDetails } from './details.ts';
 import { reportSigners, reportsSigners } from './report-signers.ts';
 import type { ApprovalInput, ReducerEvent } from './state.ts';
 
@@ -63,7 +63,7 @@ export async function approval(input: ApprovalInput): Promise<Outcome> {
     priority: { priorityKey: 2, fairnessKey: tenant.slice(0, 64) },
   });
 
-  const feed = (what: ReducerEvent): void => {
+  const dispatch = (what: ReducerEvent): void => {
     state = withCommandId(state, apply(state, what, Date.now()));
     dirty = true;
   };
@@ -84,11 +84,11 @@ export async function approval(input: ApprovalInput): Promise<Outcome> {
     if (name === undefined && state.judged.includes(signature)) return undefined;
     if ('refused' in verdict) {
       const { refused: refusal, by } = verdict;
-      feed({ type: 'refused', signature, refusal, requestId, ...(by ? { by } : {}) });
+      dispatch({ type: 'refused', signature, refusal, requestId, ...(by ? { by } : {}) });
       return refusal;
     }
     const refusal = refusalOfSignature(state.record, verdict.signed);
-    feed({ type: 'signed', signed: verdict.signed, requestId });
+    dispatch({ type: 'signed', signed: verdict.signed, requestId });
     return refusal;
   };
   const validator = (given: Targeted): void => requireTarget(state.record, given);
@@ -114,7 +114,7 @@ export async function approval(input: ApprovalInput): Promise<Outcome> {
       async (command) => {
         const repeated = isApplied(state, command);
         const refusal = repeated ? undefined : refusalOfCommand(state, command);
-        if (!repeated) feed({ type: 'command', command });
+        if (!repeated) dispatch({ type: 'command', command });
         const result = await written();
         if (refusal) throw refused(refusal);
         return result;
@@ -122,21 +122,21 @@ export async function approval(input: ApprovalInput): Promise<Outcome> {
       { validator },
     );
   setHandler(defineSignal<[ApprovalCommand]>(commandSignal), (command) => {
-    if (!isApplied(state, command)) feed({ type: 'command', command });
+    if (!isApplied(state, command)) dispatch({ type: 'command', command });
   });
-  setHandler(defineSignal(reflushSignal), () => feed({ type: 'reflush' }));
+  setHandler(defineSignal(reflushSignal), () => dispatch({ type: 'reflush' }));
   setHandler(defineQuery<ApprovalRecord>(recordQuery), () => state.record);
 
   const flush = async (): Promise<void> => {
-    feed({ type: 'flushing' });
+    dispatch({ type: 'flushing' });
     const { record, events } = state;
-    setCurrentDetails(detailsOf(record));
+    setCurrentDetails(currentDetails(record));
     const next = nextDeadline(record);
     upsertSearchAttributes({ Phase: [record.state], NextDeadline: next ? [new Date(next.at)] : [] });
     const parent = input.parent?.workflowId;
     if (parent && reportsSigners(record, parent)) await reportSigners(record, parent);
     await projectApproval({ record, events });
-    feed({ type: 'flushed', seq: record.seq });
+    dispatch({ type: 'flushed', seq: record.seq });
   };
   const tell = async (): Promise<void> => {
     const what = outcomeOf(state.record);
@@ -145,18 +145,18 @@ export async function approval(input: ApprovalInput): Promise<Outcome> {
         .signal(outcomeSignal, what)
         // A parent that has ended wants to know nothing any more.
         .catch(() => undefined);
-    feed({ type: 'told', what: what.state });
+    dispatch({ type: 'signal-sent', what: what.state });
   };
   const handsOver = (): boolean => {
     const { historyLength, continueAsNewSuggested } = workflowInfo();
     return continueAsNewSuggested || historyLength >= historyLimit;
   };
 
-  setCurrentDetails(detailsOf(state.record));
+  setCurrentDetails(currentDetails(state.record));
   for (;;) {
     dirty = false;
     const due = nextDeadline(state.record);
-    if (due && due.at <= Date.now()) feed({ type: 'deadline' });
+    if (due && due.at <= Date.now()) dispatch({ type: 'deadline' });
     if (state.events.length > 0 || state.reflush) await flush();
     else if ((state.told ?? 'pending') !== state.record.state) await tell();
     else if (isClosed(state.record) && allHandlersFinished()) break;

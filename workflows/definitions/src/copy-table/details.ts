@@ -22,7 +22,7 @@ type Status = {
   reason?: string | undefined;
 };
 
-export const detailsOf = (
+export const currentDetails = (
   { no, load, table }: Pick<CopyTableInput, 'no' | 'load' | 'table'>,
   { state, paused, counts, reason }: Status,
   now: number,

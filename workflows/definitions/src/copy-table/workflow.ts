@@ -24,7 +24,7 @@ import type { CopyActivities, LaneResult } from '../migration/activities.ts';
 import { defaultHeartbeatMs, progressSignal } from '../migration/contract.ts';
 import type { TableProgress } from '../migration/table-progress.ts';
 import { type CopyTableInput, pauseSignal, resumeSignal } from './contract.ts';
-import { detailsOf } from './details.ts';
+import { currentDetails } from './details.ts';
 
 /** Chunks a lane takes before it reports: half a minute of work, as chunks take one or two seconds. */
 const chunksPerActivity = 16;
@@ -53,7 +53,7 @@ export const copyTable = async (input: CopyTableInput): Promise<RowCounts> => {
   const free = Array.from({ length: lanes }, (_, lane) => lane);
   const busy = (): boolean => free.length < lanes;
   const showDetails = (state: TableProgress['state'] = 'copying', reason?: string): void =>
-    setCurrentDetails(detailsOf(input, { state, paused, counts, reason }, Date.now()));
+    setCurrentDetails(currentDetails(input, { state, paused, counts, reason }, Date.now()));
   showDetails();
   setHandler(defineSignal(pauseSignal), () => {
     paused = true;

@@ -33,8 +33,8 @@ export const startApproval = async (record: ApprovalRecord, display = workflowDi
   }
 };
 
-export type ApprovalOpened = { type: 'asked'; no: string; failed?: string };
-export type SignalSent = { type: 'told'; id: string; no: string; gone: boolean };
+export type ApprovalOpened = { type: 'approval-opened'; no: string; failed?: string };
+export type SignalSent = { type: 'signal-sent'; id: string; no: string; gone: boolean };
 
 /** `draft` is the activity that builds the approval's record. */
 export const openApproval = async (
@@ -44,9 +44,9 @@ export const openApproval = async (
 ): Promise<ApprovalOpened> => {
   try {
     await startApproval(await draft(), display);
-    return { type: 'asked', no };
+    return { type: 'approval-opened', no };
   } catch (e) {
-    return { type: 'asked', no, failed: reasonOf(e) };
+    return { type: 'approval-opened', no, failed: reasonOf(e) };
   }
 };
 
@@ -60,5 +60,5 @@ export const signalApproval = async (
       () => false,
       () => true,
     );
-  return { type: 'told', id: command.id, no, gone };
+  return { type: 'signal-sent', id: command.id, no, gone };
 };

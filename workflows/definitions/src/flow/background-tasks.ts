@@ -1,16 +1,16 @@
-/** Runs short tasks beside the main loop, and feeds their results back as events. */
-export const backgroundTasks = <H>(feed: (what: H) => void) => {
-  const begun = new Set<string>();
+/** Runs short tasks beside the main loop, and dispatches their results as events. */
+export const backgroundTasks = <E>(dispatch: (event: E) => void) => {
+  const started = new Set<string>();
   let open = 0;
   return {
     /** Starts a task once per key. */
-    once: (key: string, does: () => Promise<H | undefined>): void => {
-      if (begun.has(key)) return;
-      begun.add(key);
+    once: (key: string, task: () => Promise<E | undefined>): void => {
+      if (started.has(key)) return;
+      started.add(key);
       open += 1;
-      void does().then((what) => {
+      void task().then((event) => {
         open -= 1;
-        if (what) feed(what);
+        if (event) dispatch(event);
       });
     },
     idle: (): boolean => open === 0,

@@ -3,17 +3,17 @@ import { type Display, defaultDisplay } from '@perennial/domain/flow/display/rul
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { awkwardTexts, controlsIn } from '@perennial/testkit/awkward-text';
 import { expect, test } from 'vitest';
-import { detailsOf as approvalDetails } from '../approval/details.ts';
+import { currentDetails as approvalDetails } from '../approval/details.ts';
 import { aSignature, play as playApproval } from '../approval/testing/play.ts';
-import { detailsOf as copyDetails } from '../copy-table/details.ts';
-import { detailsOf as migrationDetails } from '../migration/details.ts';
+import { currentDetails as copyDetails } from '../copy-table/details.ts';
+import { currentDetails as migrationDetails } from '../migration/details.ts';
 import { play as playMigration } from '../migration/testing/play.ts';
-import { detailsOf as ticketDetails } from '../ticket/details.ts';
+import { currentDetails as ticketDetails } from '../ticket/details.ts';
 import { play as playTicket } from '../ticket/testing/play.ts';
-import { detailsOf as upgradeDetails } from '../upgrade/details.ts';
+import { currentDetails as upgradeDetails } from '../upgrade/details.ts';
 import { playFleet } from '../upgrade/testing/fleet.ts';
-import { begin as beginWave } from '../wave/apply.ts';
-import { detailsOf as waveDetails } from '../wave/details.ts';
+import { initialState as beginWave } from '../wave/apply.ts';
+import { currentDetails as waveDetails } from '../wave/details.ts';
 import { deadlineName } from './deadline-name.ts';
 import { detailsWriter } from './details.ts';
 
@@ -158,7 +158,7 @@ test('a migration leads with downtime, progress, tasks and the next phase', () =
 test('a migration labels a rehearsal’s figures, and names the roles that have yet to sign', () => {
   const game = playMigration().through('approval');
   const no = game.record().approvals[0]?.no ?? '';
-  game.feed({ type: 'signers', missing: { no, roles: ['customer-owner'] } });
+  game.dispatch({ type: 'signers', missing: { no, roles: ['customer-owner'] } });
   expect(migrationDetails(game.state(), 0, english)).toMatch(
     /^- Tables \\?\(rehearsal.*^- Customer.*owner must sign: .*^- Rows \\?\(rehearsal/ms,
   );

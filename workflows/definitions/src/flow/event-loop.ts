@@ -20,8 +20,8 @@ import type { FlushEvent, Flushed } from './flush.ts';
 
 type Deadline = { at: number; label: string };
 
-export type LoopOptions<S, H> = {
-  apply: (state: S, what: H | FlushEvent | { type: 'deadline' }, now: number) => S;
+export type LoopOptions<S, E> = {
+  apply: (state: S, event: E | FlushEvent | { type: 'deadline' }, now: number) => S;
   nextDeadline: (state: S, now: number) => Deadline | undefined;
   details: (state: S, now: number) => string;
   attributes: (state: S) => SearchAttributes;
@@ -44,21 +44,24 @@ export type LoopOptions<S, H> = {
   attributesEveryMs?: number;
 };
 
-export type Work<S, H> = {
-  /** Starts the work that is due. `leaving`: the run is about to continue as new, so nothing more may start. */
-  startDue: (leaving: boolean) => void;
+export type Work<S, E> = {
+  /** Starts the work that is due. `isContinuingAsNew`: the run is about to continue as new, so nothing more may start. */
+  startDue: (isContinuingAsNew: boolean) => void;
   idle: () => boolean;
   isEnded: (state: S) => boolean;
   /** Postpones continue-as-new, for a short stretch in which its delay would matter. */
   isUrgent?: (state: S) => boolean;
   /** Computes what must be known before the next write. Returns undefined if nothing is needed. */
-  plan?: (state: S) => Promise<H> | undefined;
+  plan?: (state: S) => Promise<E> | undefined;
   /** Writes the record and its events. Must be idempotent. */
   project: (state: S) => Promise<unknown>;
 };
 
-export const eventLoop = <S extends Flushed<string>, H>(
-  begun: S,
+/** The part of a loop that message handlers use. */
+export type LoopState<S, E> = { state: () => S; dispatch: (event: E) => void };
+
+export const eventLoop = <S extends Flushed<string>, E>(
+  initial: S,
   {
     apply,
     nextDeadline,
@@ -68,13 +71,13 @@ export const eventLoop = <S extends Flushed<string>, H>(
     historyLimit,
     keepsTimer = false,
     attributesEveryMs = 0,
-  }: LoopOptions<S, H>,
+  }: LoopOptions<S, E>,
 ) => {
-  let state = begun;
-  let dirty = true;
-  const feed = (what: H | FlushEvent | { type: 'deadline' }): void => {
-    state = withCommandId(state, apply(state, what, Date.now()));
-    dirty = true;
+  let state = initial;
+  let hasChanged = true;
+  const dispatch = (event: E | FlushEvent | { type: 'deadline' }): void => {
+    state = withCommandId(state, apply(state, event, Date.now()));
+    hasChanged = true;
   };
 
   let timer: { at: number; scope: CancellationScope } | undefined;
@@ -91,37 +94,37 @@ export const eventLoop = <S extends Flushed<string>, H>(
       .then(() => {
         if (timer !== own) return;
         timer = undefined;
-        dirty = true;
+        hasChanged = true;
       });
   };
 
   /** The search attributes last written. `next` is written once the interval has passed or the run has ended. */
-  const found: { text: string; at: number; next?: SearchAttributes } = { text: '', at: 0 };
-  const mayShowAt = (): number => found.at + attributesEveryMs;
-  const show = (): void => {
-    if (!found.next) return;
-    upsertSearchAttributes(found.next);
-    Object.assign(found, { text: JSON.stringify(found.next), at: Date.now() });
-    delete found.next;
+  const indexed: { text: string; at: number; next?: SearchAttributes } = { text: '', at: 0 };
+  const mayIndexAt = (): number => indexed.at + attributesEveryMs;
+  const writeAttributes = (): void => {
+    if (!indexed.next) return;
+    upsertSearchAttributes(indexed.next);
+    Object.assign(indexed, { text: JSON.stringify(indexed.next), at: Date.now() });
+    delete indexed.next;
   };
 
   /** The state that the current details are up to date for. */
   let described = state;
-  const flush = async (project: Work<S, H>['project']): Promise<void> => {
-    feed({ type: 'flushing' });
+  const flush = async (project: Work<S, E>['project']): Promise<void> => {
+    dispatch({ type: 'flushing' });
     const written = state;
     setCurrentDetails(details(written, Date.now()));
     const next = attributes(written);
-    if (JSON.stringify(next) === found.text) delete found.next;
-    else found.next = next;
-    if (Date.now() >= mayShowAt()) show();
+    if (JSON.stringify(next) === indexed.text) delete indexed.next;
+    else indexed.next = next;
+    if (Date.now() >= mayIndexAt()) writeAttributes();
     await project(written);
     const isUnchanged = state === written;
-    feed({ type: 'flushed', seq: written.record.seq });
+    dispatch({ type: 'flushed', seq: written.record.seq });
     if (isUnchanged) described = state;
   };
 
-  /** Returns `ended`, or `full` if the run must continue as new. */
+  /** Returns `ended`, or `history-full` if the run must continue as new. */
   const runLoop = async ({
     startDue,
     idle,
@@ -129,38 +132,38 @@ export const eventLoop = <S extends Flushed<string>, H>(
     isUrgent,
     plan,
     project,
-  }: Work<S, H>): Promise<'ended' | 'full'> => {
-    const isFull = (): boolean => {
+  }: Work<S, E>): Promise<'ended' | 'history-full'> => {
+    const isHistoryFull = (): boolean => {
       const { historyLength, continueAsNewSuggested } = workflowInfo();
       return (continueAsNewSuggested || historyLength >= historyLimit) && !isUrgent?.(state);
     };
-    const mayContinueAsNew = (): boolean => isFull() && idle() && allHandlersFinished();
+    const mayContinueAsNew = (): boolean => isHistoryFull() && idle() && allHandlersFinished();
     const mayEnd = (): boolean => isEnded(state) && idle() && allHandlersFinished();
     const nextDue = (): Deadline | undefined => {
       const due = nextDeadline(state, Date.now());
-      if (!found.next || (due && due.at <= mayShowAt())) return due;
-      return { at: mayShowAt(), label: 'search attributes' };
+      if (!indexed.next || (due && due.at <= mayIndexAt())) return due;
+      return { at: mayIndexAt(), label: 'search attributes' };
     };
     setCurrentDetails(details(state, Date.now()));
     for (;;) {
-      dirty = false;
+      hasChanged = false;
       const due = nextDeadline(state, Date.now());
-      if (due && due.at <= Date.now()) feed({ type: 'deadline' });
-      startDue(isFull());
-      if (Date.now() >= mayShowAt()) show();
+      if (due && due.at <= Date.now()) dispatch({ type: 'deadline' });
+      startDue(isHistoryFull());
+      if (Date.now() >= mayIndexAt()) writeAttributes();
       const planning = plan?.(state);
-      if (planning) feed(await planning);
+      if (planning) dispatch(await planning);
       else if (state.events.length > 0 || state.reflush) await flush(project);
       else if (mayEnd() || mayContinueAsNew()) {
-        show();
+        writeAttributes();
         // The state may have changed since the last flush, and a closed run shows these details for good.
         setCurrentDetails(details(state, Date.now()));
-        return mayEnd() ? 'ended' : 'full';
+        return mayEnd() ? 'ended' : 'history-full';
       } else {
         // Some events change the details without a flush.
         if (described !== state) setCurrentDetails(details(state, Date.now()));
         described = state;
-        const woken = (): boolean => dirty || mayContinueAsNew() || mayEnd();
+        const woken = (): boolean => hasChanged || mayContinueAsNew() || mayEnd();
         const next = nextDue();
         if (next && keepsTimer) setTimer(next);
         if (next && !keepsTimer)
@@ -171,10 +174,10 @@ export const eventLoop = <S extends Flushed<string>, H>(
   };
   return {
     state: (): S => state,
-    feed,
+    dispatch,
     /** Wakes the loop although the state has not changed. */
     wake: (): void => {
-      dirty = true;
+      hasChanged = true;
     },
     runLoop,
   };

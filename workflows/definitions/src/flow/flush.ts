@@ -10,21 +10,21 @@ export type Flushed<K extends string> = FlowState<K> & {
   reflush: boolean;
 };
 
-export const isFlush = (what: { type: string }): what is FlushEvent =>
-  what.type === 'flushing' || what.type === 'flushed' || what.type === 'reflush';
+export const isFlush = (event: { type: string }): event is FlushEvent =>
+  event.type === 'flushing' || event.type === 'flushed' || event.type === 'reflush';
 
-/** `deadline`: the record's next deadline. */
+/** Updates the state before and after a write to the store. `deadline` is stored as the record's next deadline. */
 export const handleFlush = <C extends Flushed<K>, K extends string>(
   before: C,
-  what: FlushEvent,
+  event: FlushEvent,
   deadline: number | undefined,
 ): C => {
-  if (what.type === 'reflush') return { ...before, reflush: true };
-  if (what.type === 'flushed')
+  if (event.type === 'reflush') return { ...before, reflush: true };
+  if (event.type === 'flushed')
     return {
       ...before,
-      flushedSeq: what.seq,
-      events: before.events.filter((e) => e.seq > what.seq),
+      flushedSeq: event.seq,
+      events: before.events.filter((e) => e.seq > event.seq),
       reflush: false,
     };
   const { nextDeadline: _, ...rest } = before.record;

@@ -25,13 +25,16 @@ export type Commands<S, C, R extends string> = {
   refusals: Readonly<Record<R, Message>>;
   /** Undefined while the state is loading. Commands wait until then and are validated afterwards. */
   state: () => S | undefined;
-  take: (command: C) => void;
+  dispatch: (command: C) => void;
   /** Why the command is not allowed now. */
   refusalOf: (state: S, command: C) => R | undefined;
   /** Details to append to the refusal's message. */
-  whatOf?: (state: S, command: C, refusal: R) => Param | undefined;
+  refusalDetail?: (state: S, command: C, refusal: R) => Param | undefined;
   /** For commands that an activity must validate first: whether it has, and what it rejected. */
-  judged?: { has: (command: C) => boolean; refused: (command: C) => { refusal: R; why: string } | undefined };
+  activityValidation?: {
+    isDone: (command: C) => boolean;
+    refused: (command: C) => { refusal: R; why: string } | undefined;
+  };
 };
 
 export const handleCommands = <S extends Written, C extends Targeted & { id: string }, R extends string>({
@@ -39,10 +42,10 @@ export const handleCommands = <S extends Written, C extends Targeted & { id: str
   code,
   refusals,
   state,
-  take,
+  dispatch,
   refusalOf,
-  whatOf,
-  judged,
+  refusalDetail,
+  activityValidation,
 }: Commands<S, C, R>): void => {
   const refused = (refusal: R, detail?: Param): ApplicationFailure =>
     ruleFailure(
@@ -52,38 +55,40 @@ export const handleCommands = <S extends Written, C extends Targeted & { id: str
         ? refusals[refusal]
         : msg('run.refusedBecause', { refusal: refusals[refusal], detail }),
     );
-  const mustAllow = (command: C): void => {
+  const validate = (command: C): void => {
     const now = state();
     if (now === undefined) return;
     requireTarget(now.record, command);
     if (isApplied(now, command)) return;
     const refusal = refusalOf(now, command);
-    if (refusal) throw refused(refusal, whatOf?.(now, command, refusal));
+    if (refusal) throw refused(refusal, refusalDetail?.(now, command, refusal));
   };
-  const read = (): S => {
+  const loadedState = (): S => {
     const now = state();
-    if (now === undefined) throw new Error('a command was taken before there was a state');
+    if (now === undefined) throw new Error('a command was applied before the state was loaded');
     return now;
   };
-  const answer = async (command: C): Promise<{ seq: number; rev: number; state: S['record']['state'] }> => {
+  const handleUpdate = async (
+    command: C,
+  ): Promise<{ seq: number; rev: number; state: S['record']['state'] }> => {
     // Waits only if needed: in recorded histories a command is applied without an intermediate await.
     if (state() === undefined) await condition(() => state() !== undefined);
     // Two commands may pass validation before either is applied.
-    mustAllow(command);
-    if (!isApplied(read(), command)) take(command);
-    if (judged) await condition(() => judged.has(command));
-    const { seq } = read().record;
-    await condition(() => read().flushedSeq >= seq);
-    const unfit = judged?.refused(command);
-    if (unfit) throw refused(unfit.refusal, unfit.why);
-    const { record } = read();
+    validate(command);
+    if (!isApplied(loadedState(), command)) dispatch(command);
+    if (activityValidation) await condition(() => activityValidation.isDone(command));
+    const { seq } = loadedState().record;
+    await condition(() => loadedState().flushedSeq >= seq);
+    const rejection = activityValidation?.refused(command);
+    if (rejection) throw refused(rejection.refusal, rejection.why);
+    const { record } = loadedState();
     return { seq, rev: record.rev, state: record.state };
   };
   for (const name of names)
     setHandler(
-      defineUpdate<Awaited<ReturnType<typeof answer>>, [C]>(name),
+      defineUpdate<Awaited<ReturnType<typeof handleUpdate>>, [C]>(name),
       // A cancelled run still takes commands, because its rollback may need a person.
-      (command) => CancellationScope.nonCancellable(() => answer(command)),
-      { validator: mustAllow },
+      (command) => CancellationScope.nonCancellable(() => handleUpdate(command)),
+      { validator: validate },
     );
 };

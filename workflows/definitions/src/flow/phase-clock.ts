@@ -27,7 +27,7 @@ export const markPhase = (clock: PhaseClock, { at, kind }: Omit<PhaseDeadline, '
 };
 
 /** Excludes time from a phase, such as a pause. Its due times are then recalculated. */
-export const leaveOut = (clock: PhaseClock, from: number, to: number): void => {
+export const excludeTime = (clock: PhaseClock, from: number, to: number): void => {
   clock.pausedMs += to - from;
   if (!clock.hours) return;
   clock.pauses = [...(clock.pauses ?? []), { from, to }];

@@ -24,7 +24,7 @@ export type PhasePlanned = {
   plannedMs: number;
 };
 
-const countOf = ({ pauses = [] }: PhaseClock): number => pauses.length;
+const pauseCount = ({ pauses = [] }: PhaseClock): number => pauses.length;
 
 /** Returns undefined if all due times are known. */
 export const planPhase = ({
@@ -34,11 +34,11 @@ export const planPhase = ({
   outcome,
 }: Phased): Promise<PhasePlanned> | undefined => {
   const clock = phases.at(-1);
-  const isStill = pausedAt !== undefined || outcome !== undefined;
-  if (!clock?.hours || clock.due || clock.endedAt !== undefined || isStill) return undefined;
-  const asked = { type: 'phase-planned', index: phases.length - 1, pauses: countOf(clock) } as const;
+  const isStopped = pausedAt !== undefined || outcome !== undefined;
+  if (!clock?.hours || clock.due || clock.endedAt !== undefined || isStopped) return undefined;
+  const request = { type: 'phase-planned', index: phases.length - 1, pauses: pauseCount(clock) } as const;
   return planClocks(tenant, [phaseRequest(clock, Date.now())]).then((plans) => ({
-    ...asked,
+    ...request,
     ...plannedBy(plans),
   }));
 };
@@ -50,7 +50,7 @@ export const handlePhasePlan = (
 ): void => {
   const clock = phases[index];
   // The phase has ended, or another pause has made this result stale.
-  if (!clock || clock.endedAt !== undefined || countOf(clock) !== pauses) return;
+  if (!clock || clock.endedAt !== undefined || pauseCount(clock) !== pauses) return;
   Object.assign(clock, { due, plannedMs });
   emit({ kind: 'phase-planned', data: { phase: clock.phase, plannedMs, dueAt: due.dueAt } });
 };

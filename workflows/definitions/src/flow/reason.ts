@@ -19,5 +19,5 @@ export const failureOf = (e: unknown): Coded<'reason'> => {
   return sent?.message === reason ? toField('reason', sent) : { reason };
 };
 
-/** The English alone. */
+/** A failure's message in English, without its code. */
 export const reasonOf = (e: unknown): string => failureOf(e).reason;

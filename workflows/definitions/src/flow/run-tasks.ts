@@ -14,10 +14,10 @@ type Run = {
 export const dueTimeOf = (clock: PhaseClock | undefined): number | undefined =>
   clock && clock.endedAt === undefined && clock.plannedMs > 0 ? dueOf(clock)?.dueAt : undefined;
 
-/** By the approval's number. */
+/** The missing signers of each approval, by its number. */
 export type Signers = Record<string, MissingSigners>;
 
-/** `blockers`: each as a text. */
+/** Returns a row for each task. `blockers` are the texts of the run's blockers. */
 export const runTasks = (
   w: DetailsWriter,
   run: Run,

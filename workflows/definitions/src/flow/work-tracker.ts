@@ -11,7 +11,7 @@ export type Answered<A> =
 
 export const workTracker = <W extends { key: string }, A>(
   run: (work: W) => Promise<A>,
-  feed: (what: Answered<A>) => void,
+  dispatch: (event: Answered<A>) => void,
   /** Returns the answer that a failure carries, if any. */
   answerIn?: (error: unknown) => A | undefined,
 ) => {
@@ -21,22 +21,22 @@ export const workTracker = <W extends { key: string }, A>(
     const { key } = work;
     const scope = new CancellationScope();
     running.set(key, scope);
-    const over = (what: Answered<A>): void => {
+    const finish = (event: Answered<A>): void => {
       // It was cancelled meanwhile, and another task may be running under the same key.
       if (running.get(key) !== scope) return;
       running.delete(key);
-      feed(what);
+      dispatch(event);
     };
     const attempt = (call: () => Promise<A>): void =>
       void scope.run(call).then(
-        (answer) => over({ type: 'answered', key, answer }),
+        (answer) => finish({ type: 'answered', key, answer }),
         (e: unknown) => {
           const held = running.get(key) === scope ? heldRunOf(e) : undefined;
           const answer = answerIn?.(e);
-          if (answer) over({ type: 'answered', key, answer });
+          if (answer) finish({ type: 'answered', key, answer });
           // The step was not attempted, so it has not failed.
           else if (held) attempt(() => awaitRestoreConfirmation(held).then(() => run(work)));
-          else if (!isCancellation(e) || running.has(key)) over({ type: 'failed', key, ...failureOf(e) });
+          else if (!isCancellation(e) || running.has(key)) finish({ type: 'failed', key, ...failureOf(e) });
         },
       );
     attempt(() => run(work));

@@ -9,8 +9,8 @@ import { beginFreeze, endBackOut } from './cutover.ts';
 import type { Draft } from './draft.ts';
 import { requestApproval } from './gates.ts';
 import { isDone } from './keys.ts';
-import { dispatch, resetTables } from './tables.ts';
-import { aborting, allCopied, dueOutcome, isCopying, isLoadComplete, workOf } from './work.ts';
+import { resetTables, startNextTables } from './tables.ts';
+import { abortWork, allCopied, dueOutcome, isCopying, isLoadComplete, pendingWork } from './work.ts';
 
 const endPhase = ({ state: { record }, now }: Draft): void => {
   const run = record.phases.at(-1);
@@ -44,7 +44,7 @@ const onEntry: Partial<Record<Phase, (draft: Draft) => void>> = {
   },
 };
 
-export const enter = (draft: Draft, phase: Phase): void => {
+export const enterPhase = (draft: Draft, phase: Phase): void => {
   const { state, now, emit } = draft;
   endPhase(draft);
   state.record.phase = phase;
@@ -55,7 +55,7 @@ export const enter = (draft: Draft, phase: Phase): void => {
   onEntry[phase]?.(draft);
 };
 
-const isComplete = (draft: Draft): boolean => {
+const isPhaseComplete = (draft: Draft): boolean => {
   const { state } = draft;
   const { record } = state;
   switch (record.phase) {
@@ -87,14 +87,14 @@ const isComplete = (draft: Draft): boolean => {
 };
 
 /** Skips the rehearsal if the plan has none; approvers sign that plan. */
-export const following = ({ phase, terms, rehearsals }: MigrationRecord): Phase | undefined => {
+export const phaseAfter = ({ phase, terms, rehearsals }: MigrationRecord): Phase | undefined => {
   if (phase === 'rehearsal' && rehearsals.length < terms.rehearsals) return 'rehearsal';
   return phasesUnder(phases, terms).find(
     (next) => phases.indexOf(next) > phases.indexOf(phase) && (next !== 'rehearsal' || terms.rehearsals > 0),
   );
 };
 
-export const end = (draft: Draft, outcome: Outcome): void => {
+export const endRun = (draft: Draft, outcome: Outcome): void => {
   endPhase(draft);
   draft.state.record.outcome = outcome;
   const { savedRows, savedInMysql } = draft.state.record.abort ?? {};
@@ -104,53 +104,53 @@ export const end = (draft: Draft, outcome: Outcome): void => {
   });
 };
 
-const conclude = (draft: Draft): boolean => {
+const endIfDone = (draft: Draft): boolean => {
   const { state } = draft;
   const { record } = state;
-  const stands = record.blockers.length === 0;
-  if (record.abort && stands && !isCopying(record) && aborting(state).length === 0) {
-    end(draft, 'aborted');
+  const isUnblocked = record.blockers.length === 0;
+  if (record.abort && isUnblocked && !isCopying(record) && abortWork(state).length === 0) {
+    endRun(draft, 'aborted');
     return true;
   }
   const outcome = dueOutcome(state);
   if (!outcome || (record.terms.staged && !isDone(state, 'clearStaging'))) return false;
   if (outcome === 'rolled-back' && record.rollback) record.rollback.endedAt = draft.now;
-  end(draft, outcome);
+  endRun(draft, outcome);
   return true;
 };
 
 /** Whether the run needs a person. It does not while a cutover or rollback is being undone automatically. */
-const waits = ({ state, now }: Draft): boolean => {
+const needsPerson = ({ state, now }: Draft): boolean => {
   const { blockers, cutover, rollback } = state.record;
   const undoing =
     rollback?.off !== undefined || (cutover?.backOut !== undefined && cutover.backOut.endedAt === undefined);
-  return blockers.length > 0 && !(undoing && workOf(state, now).length > 0);
+  return blockers.length > 0 && !(undoing && pendingWork(state, now).length > 0);
 };
 
-const stateOf = (draft: Draft): MigrationRecord['state'] => {
+const runState = (draft: Draft): MigrationRecord['state'] => {
   const { outcome, phases: runs, pausedAt } = draft.state.record;
   if (outcome !== undefined) return outcome;
   if (runs.length === 0) return 'ready';
   if (pausedAt !== undefined) return 'paused';
-  return waits(draft) ? 'blocked' : 'running';
+  return needsPerson(draft) ? 'blocked' : 'running';
 };
 
 /** Applies all automatic transitions after an event. */
 export const advance = (draft: Draft): void => {
   const { record } = draft.state;
-  for (let going = record.outcome === undefined && record.phases.length > 0; going; ) {
-    going = false;
+  for (let mayAdvance = record.outcome === undefined && record.phases.length > 0; mayAdvance; ) {
+    mayAdvance = false;
     beginFreeze(draft);
     if (endBackOut(draft) && !record.abort) {
-      enter(draft, 'go-no-go');
-      going = true;
-    } else if (conclude(draft)) break;
-    else if (!record.abort && record.blockers.length === 0 && isComplete(draft)) {
-      const next = following(record);
-      if (next !== undefined) enter(draft, next);
-      going = next !== undefined;
+      enterPhase(draft, 'go-no-go');
+      mayAdvance = true;
+    } else if (endIfDone(draft)) break;
+    else if (!record.abort && record.blockers.length === 0 && isPhaseComplete(draft)) {
+      const next = phaseAfter(record);
+      if (next !== undefined) enterPhase(draft, next);
+      mayAdvance = next !== undefined;
     }
   }
-  if (record.outcome === undefined) dispatch(draft);
-  record.state = stateOf(draft);
+  if (record.outcome === undefined) startNextTables(draft);
+  record.state = runState(draft);
 };

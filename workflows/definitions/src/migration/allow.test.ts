@@ -7,7 +7,7 @@ import {
 import { type MigrationRefusal, refusals } from '@perennial/domain/migration/run/refusals/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
 import { expect, test } from 'vitest';
-import { refusalOf, whatOf } from './allow.ts';
+import { refusalDetail, refusalOf } from './allow.ts';
 import { aPlan, hash, lead, play } from './testing/play.ts';
 
 type Game = ReturnType<typeof play>;
@@ -160,7 +160,7 @@ test('what was not confirmed, and what stands in the way, is named', () => {
     const head = { id: 'c', actor: lead, receivedAt: 0, requestId: 'r' };
     const command = { ...head, name, body } as MigrationCommand;
     const refusal = refusalOf(game.state(), command);
-    return refusal && whatOf(game.state(), command, refusal);
+    return refusal && refusalDetail(game.state(), command, refusal);
   };
   expect(what(atGo(), 'cutover', { checklist: ['users'] })).toEqual(['backup']);
   const noRights = play().through('hypercare', ({ step }) =>

@@ -25,22 +25,25 @@ const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'cu
 const isCuttingOver = ({ record: { phase } }: WorkflowState): boolean =>
   phase === 'cut-over' || phase === 'smoke';
 
-const ofPause = (state: WorkflowState): MigrationRefusal | undefined => {
+const validatePause = (state: WorkflowState): MigrationRefusal | undefined => {
   if (state.record.pausedAt !== undefined) return 'state.paused';
   return isCuttingOver(state) ? 'state.cuttingOver' : undefined;
 };
 
-const ofThrottle = ({ record }: WorkflowState, { body }: Of<'throttle'>): MigrationRefusal | undefined => {
+const validateThrottle = (
+  { record }: WorkflowState,
+  { body }: Of<'throttle'>,
+): MigrationRefusal | undefined => {
   if (isPastCopying(record)) return 'phase.copied';
   return body.off === true && !isLimited(record.throttle ?? {}) ? 'throttle.none' : undefined;
 };
 
-const ofRetry = (
+const validateRetry = (
   { record }: WorkflowState,
   { body: { table } }: Of<'retry'>,
 ): MigrationRefusal | undefined => (retriedBy(record, table).length > 0 ? undefined : 'blocker.none');
 
-const ofRisk = (
+const validateRisk = (
   { record, risks }: WorkflowState,
   { body }: Of<'accept-risk'>,
 ): MigrationRefusal | undefined => {
@@ -51,16 +54,16 @@ const ofRisk = (
     : 'finding.none';
 };
 
-const editable = ['requirements', 'profile', 'rehearsal', 'approval'];
+const editablePhases = ['requirements', 'profile', 'rehearsal', 'approval'];
 
-const ofEdit = ({ record }: WorkflowState, { body }: Of<'edit-plan'>): MigrationRefusal | undefined => {
-  if (!editable.includes(record.phase) && !keepsRows(record, body)) return 'phase.loaded';
+const validateEdit = ({ record }: WorkflowState, { body }: Of<'edit-plan'>): MigrationRefusal | undefined => {
+  if (!editablePhases.includes(record.phase) && !keepsRows(record, body)) return 'phase.loaded';
   if ((body.basedOn ?? record.planHash) !== record.planHash) return 'plan.editedMeanwhile';
   if (body.planHash === record.planHash) return 'plan.same';
   return isCopying(record) ? 'tables.copying' : undefined;
 };
 
-const ofReload = (state: WorkflowState, { body }: Of<'reload'>): MigrationRefusal | undefined => {
+const validateReload = (state: WorkflowState, { body }: Of<'reload'>): MigrationRefusal | undefined => {
   const { record } = state;
   if (record.phase === 'hypercare') return 'phase.flipped';
   if (isCuttingOver(state)) return 'state.cuttingOver';
@@ -71,7 +74,7 @@ const ofReload = (state: WorkflowState, { body }: Of<'reload'>): MigrationRefusa
 const unconfirmed = ({ record }: WorkflowState, { body }: Of<'cutover'>): string[] =>
   record.terms.checklist.filter((id) => !body.checklist.includes(id));
 
-const ofCutover = (state: WorkflowState, command: Of<'cutover'>): MigrationRefusal | undefined => {
+const validateCutover = (state: WorkflowState, command: Of<'cutover'>): MigrationRefusal | undefined => {
   const { record } = state;
   const { actor } = command;
   if (record.phase !== 'go-no-go') return 'phase.notGoNoGo';
@@ -84,16 +87,16 @@ const ofCutover = (state: WorkflowState, command: Of<'cutover'>): MigrationRefus
   return unconfirmed(state, command).length > 0 ? 'checklist.incomplete' : undefined;
 };
 
-const afterFlip = (state: WorkflowState): MigrationRefusal | undefined =>
+const requireSwitchedOver = (state: WorkflowState): MigrationRefusal | undefined =>
   state.record.phase === 'hypercare'
     ? undefined
     : isCuttingOver(state)
       ? 'state.cuttingOver'
       : 'phase.notFlipped';
 
-const ofRollback = (state: WorkflowState, { actor }: Of<'rollback'>): MigrationRefusal | undefined => {
+const validateRollback = (state: WorkflowState, { actor }: Of<'rollback'>): MigrationRefusal | undefined => {
   const { finish, reverse, terms } = state.record;
-  const early = afterFlip(state);
+  const early = requireSwitchedOver(state);
   if (early) return early;
   if (!isPerson(actor)) return 'person.needed';
   if (finish) return 'state.finishing';
@@ -102,48 +105,48 @@ const ofRollback = (state: WorkflowState, { actor }: Of<'rollback'>): MigrationR
     : undefined;
 };
 
-const ofFinish = (state: WorkflowState): MigrationRefusal | undefined => {
+const validateFinish = (state: WorkflowState): MigrationRefusal | undefined => {
   if (state.record.finish) return 'state.finishing';
-  return afterFlip(state) ?? (state.record.blockers.length > 0 ? 'blocker.open' : undefined);
+  return requireSwitchedOver(state) ?? (state.record.blockers.length > 0 ? 'blocker.open' : undefined);
 };
 
-const ofCommand = (state: WorkflowState, command: MigrationCommand): MigrationRefusal | undefined => {
+const validateCommand = (state: WorkflowState, command: MigrationCommand): MigrationRefusal | undefined => {
   const { record } = state;
   switch (command.name) {
     case 'start':
       return record.phases.length > 0 ? 'state.started' : undefined;
     case 'pause':
-      return ofPause(state);
+      return validatePause(state);
     case 'resume':
       return record.pausedAt === undefined ? 'state.notPaused' : undefined;
     case 'throttle':
-      return ofThrottle(state, command);
+      return validateThrottle(state, command);
     case 'abort':
       return record.phase === 'hypercare' ? 'phase.flipped' : undefined;
     case 'retry':
-      return ofRetry(state, command);
+      return validateRetry(state, command);
     case 'accept-risk':
-      return ofRisk(state, command);
+      return validateRisk(state, command);
     case 'edit-plan':
-      return ofEdit(state, command);
+      return validateEdit(state, command);
     case 'reload':
-      return ofReload(state, command);
+      return validateReload(state, command);
     case 'cutover':
-      return ofCutover(state, command);
+      return validateCutover(state, command);
     case 'rollback':
-      return ofRollback(state, command);
+      return validateRollback(state, command);
     case 'request-sign-off':
       if (!record.isSignOffDue) return 'phase.noSignOffDue';
       return record.blockers.length > 0 ? 'blocker.open' : undefined;
     case 'finish-hypercare':
-      return ofFinish(state);
+      return validateFinish(state);
     case 'add-issue':
       return record.issues.includes(command.body.ticket) ? 'issue.known' : undefined;
   }
 };
 
 /** Allowed even during an abort or rollback. */
-const always: readonly MigrationCommand['name'][] = ['retry', 'add-issue'];
+const alwaysAllowed: readonly MigrationCommand['name'][] = ['retry', 'add-issue'];
 const beforeStart: readonly MigrationCommand['name'][] = ['start', 'abort', 'edit-plan', 'add-issue'];
 
 export const refusalOf = (state: WorkflowState, command: MigrationCommand): MigrationRefusal | undefined => {
@@ -151,13 +154,13 @@ export const refusalOf = (state: WorkflowState, command: MigrationCommand): Migr
   if (record.outcome !== undefined) return 'state.over';
   if (record.phases.length === 0 && !beforeStart.includes(command.name)) return 'state.ready';
   if (command.name === 'abort' && command.body.skipBlocked && blockedCleanUp(record)) return undefined;
-  if (record.abort && !always.includes(command.name)) return 'state.aborting';
-  if (record.rollback && !always.includes(command.name)) return 'state.rollingBack';
-  return ofCommand(state, command);
+  if (record.abort && !alwaysAllowed.includes(command.name)) return 'state.aborting';
+  if (record.rollback && !alwaysAllowed.includes(command.name)) return 'state.rollingBack';
+  return validateCommand(state, command);
 };
 
 /** Details of a refusal: the unconfirmed checklist items or the blocked steps. */
-export const whatOf = (
+export const refusalDetail = (
   state: WorkflowState,
   command: MigrationCommand,
   refusal: MigrationRefusal,

@@ -13,9 +13,9 @@ import { handleApprovalOpened, handleOutcome } from './gates.ts';
 import { handleSlot } from './slot.ts';
 import type { ReducerEvent, WorkflowState } from './state.ts';
 import { handleFailure, handleResult } from './step-results.ts';
-import { handleProgress, park } from './tables.ts';
+import { blockTable, handleProgress } from './tables.ts';
 
-export const begin = (
+export const initialState = (
   { record }: MigrationInput,
   workflow: { id: string; runId: string },
 ): WorkflowState => ({
@@ -35,46 +35,46 @@ export const begin = (
   refusedRisks: [],
 });
 
-const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): void => {
-  switch (what.type) {
+const handleEvent = (draft: Draft, event: Exclude<ReducerEvent, FlushEvent>): void => {
+  switch (event.type) {
     case 'command':
-      handleCommand(draft, what.command);
+      handleCommand(draft, event.command);
       return;
     case 'answered':
-      handleResult(draft, what.key, what.answer);
+      handleResult(draft, event.key, event.answer);
       return;
     case 'failed':
-      handleFailure(draft, what.key, fromField('reason', what));
+      handleFailure(draft, event.key, fromField('reason', event));
       return;
     case 'progress':
-      handleProgress(draft, what.progress);
+      handleProgress(draft, event.progress);
       return;
     case 'lost':
-      park(draft, what, fromField('reason', what));
+      blockTable(draft, event, fromField('reason', event));
       return;
     case 'approval':
-      handleOutcome(draft, what.outcome);
+      handleOutcome(draft, event.outcome);
       return;
     case 'signers':
-      draft.state.signers = { ...draft.state.signers, [what.missing.no]: what.missing };
+      draft.state.signers = { ...draft.state.signers, [event.missing.no]: event.missing };
       return;
-    case 'asked':
-      handleApprovalOpened(draft, what);
+    case 'approval-opened':
+      handleApprovalOpened(draft, event);
       return;
-    case 'told':
-      handleSignalSent(draft, what);
+    case 'signal-sent':
+      handleSignalSent(draft, event);
       return;
     case 'risk':
-      handleRisk(draft, what.id, what.verdict);
+      handleRisk(draft, event.id, event.verdict);
       return;
     case 'slot':
-      handleSlot(draft, what.counts);
+      handleSlot(draft, event.counts);
       return;
     case 'cancelled':
       handleCancellation(draft);
       return;
     case 'phase-planned':
-      handlePhasePlan(draft.state.record.phases, what, draft.emit);
+      handlePhasePlan(draft.state.record.phases, event, draft.emit);
       return;
     case 'deadline':
       fireDeadlines(draft);
@@ -82,13 +82,13 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
   }
 };
 
-export const apply = (before: WorkflowState, what: ReducerEvent, now: number): WorkflowState => {
-  if (isFlush(what)) {
-    const next = handleFlush(before, what, nextDeadline(before, now)?.at);
-    return what.type === 'flushing' ? { ...next, unshown: false, shownAt: now } : next;
+export const apply = (before: WorkflowState, event: ReducerEvent, now: number): WorkflowState => {
+  if (isFlush(event)) {
+    const next = handleFlush(before, event, nextDeadline(before, now)?.at);
+    return event.type === 'flushing' ? { ...next, unshown: false, shownAt: now } : next;
   }
   const draft: Draft = draftOf(before, now);
-  handleEvent(draft, what);
+  handleEvent(draft, event);
   advance(draft);
   return draft.state;
 };

@@ -3,7 +3,7 @@ import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { SearchAttributes } from '@temporalio/workflow';
 import { slaAttributes } from '../flow/attributes.ts';
 
-export const attributesOf = (record: MigrationRecord): SearchAttributes => {
+export const searchAttributes = (record: MigrationRecord): SearchAttributes => {
   const { outcome, phase, phases, pausedAt, nextDeadline } = record;
   return {
     Phase: [outcome ?? (record.state === 'ready' ? 'ready' : phase)],

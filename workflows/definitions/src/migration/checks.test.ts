@@ -53,7 +53,7 @@ test('no go is requested while the comparison fails; rounds go on, and one retry
 test('a difference that is accepted by signature lets the go be requested', () => {
   const game = play().through('go-no-go', failing('compareAll', 'delta', failed('items')));
   game.say('accept-risk', { table: 'items', finding: 'x', approval: 'A-1' });
-  game.feed({ type: 'risk', id: game.state().risks[0]?.id ?? '', verdict: { by: 'qiu' } });
+  game.dispatch({ type: 'risk', id: game.state().risks[0]?.id ?? '', verdict: { by: 'qiu' } });
   expect(gates(game).at(-1)).toBe('go-no-go pending a');
 });
 
@@ -155,9 +155,9 @@ test('the replication slot is measured during a pause, with one warning and one 
     [0, 1],
     [0, 1],
   ] as const)
-    game.feed({ type: 'slot', counts: { retainedBytes, limitBytes: 100, lost } });
+    game.dispatch({ type: 'slot', counts: { retainedBytes, limitBytes: 100, lost } });
   expect(game.kinds().filter((kind) => kind.startsWith('slot'))).toEqual(['slot-growing', 'slot-lost']);
-  game.feed({ type: 'flushing' });
+  game.dispatch({ type: 'flushing' });
   expect(game.next()).toMatchObject({ label: 'check replication slot', at: game.now() + 60_000 });
 });
 

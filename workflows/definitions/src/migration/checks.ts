@@ -1,4 +1,4 @@
-/** Checks of a whole load: at the end of a rehearsal, before every request for a go, and at the end of a load-only run. */
+/** Checks of a whole load: at the end of a rehearsal, before each go/no-go approval, and at the end of a load-only run. */
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { keyOf, type StepName, type Work, workFor } from './keys.ts';
 import { roundsDue } from './rounds.ts';
@@ -29,7 +29,7 @@ export const nextCheck = (state: WorkflowState): Work[] =>
     )
     .slice(0, 1);
 
-/** After a table is copied again. */
+/** Marks the checks as not done, after a table is copied again. */
 export const forgetChecks = (state: WorkflowState): void => {
   if (!state.record.terms.fullChecks) return;
   const keys = checksOf(state).map(({ key }) => key);
@@ -40,7 +40,7 @@ export const forgetChecks = (state: WorkflowState): void => {
  * The comparison applies changes itself, so no round runs beside it. While the checks are blocked the rounds go on:
  * otherwise the source would have to keep its change log until somebody retries.
  */
-export const catchingUp = (state: WorkflowState, now: number): Work[] => {
+export const catchUpWork = (state: WorkflowState, now: number): Work[] => {
   const check = state.record.delta?.caughtUp ? nextCheck(state) : [];
   return check.length > 0 ? check : roundsDue(state, now);
 };

@@ -7,8 +7,8 @@ import { asEvidence, english, fromField, msg } from '@perennial/messages/plain';
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
 import { beginExecution, gateOf, withdrawAll } from '../flow/gates.ts';
-import { leaveOut } from '../flow/phase-clock.ts';
-import { end, enter } from './advance.ts';
+import { excludeTime } from '../flow/phase-clock.ts';
+import { endRun, enterPhase } from './advance.ts';
 import { finishRound, forgetChecks } from './checks.ts';
 import { backOut } from './cutover.ts';
 import type { About, Draft } from './draft.ts';
@@ -19,14 +19,14 @@ import { retriedBy } from './retried.ts';
 import { beginRollback } from './rollback.ts';
 import type { RiskRequest } from './state.ts';
 import { passAccepted } from './step-results.ts';
-import { planAgain } from './tables.ts';
+import { queueTableAgain } from './tables.ts';
 import { reloads, throttle } from './throttle.ts';
 
 type Of<N extends MigrationCommand['name']> = Extract<MigrationCommand, { name: N }>;
 
 const resume = ({ state: { record }, now }: Draft): void => {
   const run = record.phases.at(-1);
-  if (run) leaveOut(run, Math.max(record.pausedAt ?? now, run.startedAt), now);
+  if (run) excludeTime(run, Math.max(record.pausedAt ?? now, run.startedAt), now);
   for (const table of record.tables) if (table.state === 'copying') table.heardAt = now;
   delete record.pausedAt;
 };
@@ -40,7 +40,7 @@ const beginAbort = (draft: Draft, about: About, reason: string, kept?: { keepsRo
   record.blockers = [];
   delete record.isSignOffDue;
   withdrawAll(draft, english('withdrawn.runAborted', { reason }));
-  if (record.phases.length === 0) end(draft, 'aborted');
+  if (record.phases.length === 0) endRun(draft, 'aborted');
   else if (record.phase === 'cut-over' || record.phase === 'smoke')
     backOut(draft, msg('run.aborted', { reason }));
 };
@@ -65,15 +65,15 @@ const retry = (draft: Draft, about: About, { body: { table, note } }: Of<'retry'
   const data = { steps: [...new Set(gone.map((b) => b.step))], ...(table === undefined ? {} : { table }) };
   draft.emit({ ...about, kind: 'retried', data, ...(note ? { reason: note } : {}) });
   if (table !== undefined && reloads.includes(record.phase)) {
-    planAgain(draft, table);
+    queueTableAgain(draft, table);
     forgetChecks(draft.state);
   }
   const asksAgain = gone.some((b) => b.step === 'approval' || b.step === 'cut-over');
   if (!asksAgain || record.abort) return;
   if (record.phase === 'approval') requestApproval(draft, 'load');
-  if (record.phase === 'reconciliation') enter(draft, 'reconciliation');
+  if (record.phase === 'reconciliation') enterPhase(draft, 'reconciliation');
   if (record.phase !== 'go-no-go') return;
-  if (record.terms.fullChecks && gone.some((b) => b.step === 'cut-over')) enter(draft, 'delta');
+  if (record.terms.fullChecks && gone.some((b) => b.step === 'cut-over')) enterPhase(draft, 'delta');
   else requestApproval(draft, 'go-no-go');
 };
 
@@ -95,7 +95,7 @@ const cutover = (draft: Draft, about: About, { actor }: Of<'cutover'>): void => 
   draft.emit({ ...about, kind: 'cutover-called', data: { attempt, freezeAt } });
   const approval = gateOf(record, 'go-no-go');
   if (approval) beginExecution(draft, approval, actor);
-  enter(draft, 'cut-over');
+  enterPhase(draft, 'cut-over');
 };
 
 const rollback = (draft: Draft, about: About, { body: { reason, causedBy } }: Of<'rollback'>): void => {
@@ -117,7 +117,7 @@ export const handleCommand = (draft: Draft, command: MigrationCommand): void => 
   switch (command.name) {
     case 'start':
       emit({ ...about, kind: 'started' });
-      enter(draft, 'requirements');
+      enterPhase(draft, 'requirements');
       return;
     case 'pause':
       record.pausedAt = now;

@@ -22,7 +22,7 @@ const compensationsOf: Partial<Record<CutoverStep, Compensation[]>> = {
   'flip': ['return-writes', 'unflip'],
 };
 
-const prepare = (cutover: Cutover, step: CutoverStep | undefined): void => {
+const registerCompensations = (cutover: Cutover, step: CutoverStep | undefined): void => {
   for (const undo of (step && compensationsOf[step]) ?? [])
     if (!cutover.undo.includes(undo)) cutover.undo.push(undo);
 };
@@ -41,7 +41,7 @@ export const beginFreeze = (draft: Draft): void => {
   if (now < cutover.freezeAt || go !== 'executing') return;
   cutover.frozenAt = now;
   cutover.deadlineAt = now + record.terms.freezeMs;
-  prepare(cutover, 'freeze');
+  registerCompensations(cutover, 'freeze');
 };
 
 /** A signal that meets a continue-as-new makes the worker replay the history, which takes seconds for a large run. */
@@ -58,7 +58,7 @@ export const completeCutoverStep = ({ state: { record }, now, emit }: Draft, ste
   const { cutover } = record;
   if (!cutover) return;
   cutover.done.push(step);
-  prepare(cutover, nextCutoverStep(record));
+  registerCompensations(cutover, nextCutoverStep(record));
   const data = { attempt: cutover.attempt };
   if (step === 'freeze') emit({ kind: 'frozen', data: { ...data, deadlineAt: cutover.deadlineAt ?? now } });
   if (step === 'verify-touched') for (const table of record.tables) table.state = 'sealed';

@@ -3,7 +3,7 @@ import { defaultDisplay } from '@perennial/domain/flow/display/rules';
 import { office } from '@perennial/domain/sla/testing/clocks';
 import { expect, test } from 'vitest';
 import type { StepResult } from './activities.ts';
-import { detailsOf } from './details.ts';
+import { currentDetails } from './details.ts';
 import { aPlan, opening, play } from './testing/play.ts';
 
 const hour = 3_600_000;
@@ -79,7 +79,7 @@ test('a phase that waits for people has no deadline before the calendar has answ
 test('a table of which nothing is heard for ten minutes is looked for; one that is paused is not', () => {
   const game = play(aPlan({ rehearsals: { count: 0 } })).through('approval');
   game.approve('load');
-  game.feed({
+  game.dispatch({
     type: 'approval',
     outcome: { no: 'M-1.load.1', state: 'executing', at: game.now(), breakGlass: false, mayNotExecute: [] },
   });
@@ -98,7 +98,7 @@ test('changes are followed within seconds at first, soon again while there are a
   expect(game.due()).toEqual([]);
   // Pending progress is flushed first.
   expect(game.next()?.kind).toBe('show');
-  game.feed({ type: 'flushing' });
+  game.dispatch({ type: 'flushing' });
   expect(game.next()).toMatchObject({ kind: 'wake', label: 'next changes' });
   const quiet: StepResult = { verdict: 'passed', findings: [], counts: { applied: 0, caughtUp: 1 } };
   const rests = [2, 4, 8, 15, 15, 30, 60, 120, 240, 300, 300];
@@ -138,10 +138,10 @@ test('the details name a blocker, on one line', () => {
       ? { verdict: 'failed', findings: [{ id: 'x', verdict: 'failed', evidence: 'a | pipe\nand a line' }] }
       : undefined,
   );
-  expect(detailsOf(blocked.state(), blocked.now(), { ...defaultDisplay, locale: 'en' })).toContain(
+  expect(currentDetails(blocked.state(), blocked.now(), { ...defaultDisplay, locale: 'en' })).toContain(
     ': a \\| pipe and a line**\n',
   );
-  expect(detailsOf(blocked.state(), blocked.now(), defaultDisplay)).toMatch(
+  expect(currentDetails(blocked.state(), blocked.now(), defaultDisplay)).toMatch(
     /须由工程师处理：..截止 .*，源库分析：原因见控制台..\n/,
   );
 });
@@ -153,7 +153,7 @@ test('a table that is verified beside one that stands in the way is shown, altho
   game.settle(({ step, table }) => {
     if (step !== 'verifyTable') return undefined;
     if (table === 'items') return { verdict: 'failed', findings: [finding] };
-    game.feed({ type: 'flushing' });
+    game.dispatch({ type: 'flushing' });
     expect(game.next()?.kind).not.toBe('show');
     return undefined;
   });

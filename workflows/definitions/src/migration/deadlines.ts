@@ -24,14 +24,14 @@ export type Deadline = { at: number; kind: Kind; label: string };
 /** A table's child workflow is checked after this long without progress. */
 const progressTimeoutMs = 10 * 60_000;
 /** How old the progress shown may be. */
-const showMs = 3_000;
+const maxProgressAgeMs = 3_000;
 
-const slaOf = ({ phases, outcome, pausedAt }: MigrationRecord): Deadline[] => {
+const phaseSlaDeadlines = ({ phases, outcome, pausedAt }: MigrationRecord): Deadline[] => {
   const run = phases.at(-1);
   return run && outcome === undefined && pausedAt === undefined ? phaseDeadlines(run, run.phase) : [];
 };
 
-const ofCutover = (record: MigrationRecord, now: number): Deadline[] => {
+const cutoverDeadlines = (record: MigrationRecord, now: number): Deadline[] => {
   const { cutover, outcome } = record;
   if (!cutover || cutover.backOut || outcome !== undefined || interruptionOf(record)) return [];
   const { freezeAt, frozenAt, deadlineAt, done } = cutover;
@@ -45,14 +45,14 @@ const ofCutover = (record: MigrationRecord, now: number): Deadline[] => {
     : [{ at: deadlineAt, kind: 'freeze-deadline', label: 'freeze ends, back out' }];
 };
 
-const ofRollback = (record: MigrationRecord): Deadline[] => {
+const rollbackDeadlines = (record: MigrationRecord): Deadline[] => {
   const { deadlineAt } = record.rollback ?? {};
   return deadlineAt !== undefined && mayCancelRollback(record)
     ? [{ at: deadlineAt, kind: 'freeze-deadline', label: 'freeze ends, rollback called off' }]
     : [];
 };
 
-const silences = ({ tables, pausedAt }: MigrationRecord): Deadline[] =>
+const progressChecks = ({ tables, pausedAt }: MigrationRecord): Deadline[] =>
   pausedAt === undefined
     ? tables
         .filter((t) => t.state === 'copying' && t.batch === undefined)
@@ -63,7 +63,7 @@ const silences = ({ tables, pausedAt }: MigrationRecord): Deadline[] =>
         }))
     : [];
 
-const wakes = (record: MigrationRecord, now: number): Deadline[] => {
+const wakeUps = (record: MigrationRecord, now: number): Deadline[] => {
   if (record.abort || record.pausedAt !== undefined || record.outcome !== undefined) return [];
   const round = nextRoundAt(record);
   const { reverse, phase } = record;
@@ -86,16 +86,16 @@ export const nextDeadline = (
   now: number,
 ): Deadline | undefined =>
   earliest<Deadline>([
-    ...slaOf(record),
-    ...ofCutover(record, now),
-    ...ofRollback(record),
-    ...silences(record),
-    ...wakes(record, now),
+    ...phaseSlaDeadlines(record),
+    ...cutoverDeadlines(record, now),
+    ...rollbackDeadlines(record),
+    ...progressChecks(record),
+    ...wakeUps(record, now),
     ...slotChecks(record, now),
     ...(quietUntil === undefined
       ? []
       : [{ at: quietUntil, kind: 'quiet', label: 'earlier steps have stopped' } as const]),
-    ...(unshown ? [{ at: shownAt + showMs, kind: 'show', label: 'show progress' } as const] : []),
+    ...(unshown ? [{ at: shownAt + maxProgressAgeMs, kind: 'show', label: 'show progress' } as const] : []),
   ]);
 
 const fire = (draft: Draft, due: Deadline): void => {

@@ -10,7 +10,7 @@ import { gateOf } from '../flow/gates.ts';
 import { dueTimeOf, runTasks } from '../flow/run-tasks.ts';
 import type { OfflineSite } from '../site-upgrade/contract.ts';
 import { offlineRows } from '../site-upgrade/site-rows.ts';
-import { following } from './advance.ts';
+import { phaseAfter } from './advance.ts';
 import type { WorkflowState } from './state.ts';
 
 type Text = (w: DetailsWriter, record: MigrationRecord) => string | undefined;
@@ -132,11 +132,11 @@ const signOffTask = ({ t, task }: DetailsWriter, record: MigrationRecord): Row =
   );
 
 const nextPhase: Text = ({ name }, record) => {
-  const phase = record.abort || record.rollback ? undefined : following(record);
+  const phase = record.abort || record.rollback ? undefined : phaseAfter(record);
   return phase && name('migrationPhase', phase);
 };
 
-export const detailsOf = (
+export const currentDetails = (
   state: WorkflowState,
   _now: number,
   display: Display = workflowDisplay(),

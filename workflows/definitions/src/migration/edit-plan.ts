@@ -2,7 +2,7 @@
 import type { MigrationCommandBodies } from '@perennial/domain/migration/run/commands/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { voidAll } from '../flow/gates.ts';
-import { enter } from './advance.ts';
+import { enterPhase } from './advance.ts';
 import { finishRound } from './checks.ts';
 import type { About, Draft } from './draft.ts';
 import { requestApproval } from './gates.ts';
@@ -27,7 +27,7 @@ export const editPlan = (draft: Draft, about: About, edit: MigrationCommandBodie
   Object.assign(record, { planHash, planVersion, terms });
   draft.emit({ ...about, kind: 'plan-edited', reason, data: keeps ? { ...data, keepsRows: true } : data });
   voidAll(draft, 'migration-plan', reason);
-  if (!keeps && record.phases.length > 0) enter(draft, 'requirements');
+  if (!keeps && record.phases.length > 0) enterPhase(draft, 'requirements');
   else if (record.phase === 'approval') requestApproval(draft, 'load');
-  else if (record.phase === 'go-no-go') enter(draft, 'delta');
+  else if (record.phase === 'go-no-go') enterPhase(draft, 'delta');
 };

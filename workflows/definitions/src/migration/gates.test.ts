@@ -14,7 +14,7 @@ test('approved is not enough: the load begins once the approval says that its ex
   expect(game.record().phase).toBe('approval');
   // The signatures were revoked concurrently.
   game.outcome('M-1.load.1', 'pending');
-  game.feed({ type: 'told', id: 'M-1.load.1/begin-execution', no: 'M-1.load.1', gone: false });
+  game.dispatch({ type: 'signal-sent', id: 'M-1.load.1/begin-execution', no: 'M-1.load.1', gone: false });
   expect(game.record().phase).toBe('approval');
   game.approve('load');
   game.outcome('M-1.load.1', 'executing');
@@ -24,7 +24,7 @@ test('approved is not enough: the load begins once the approval says that its ex
 test('a policy that knows no execution: its approval has ended, and is as good', () => {
   const game = toApproval();
   game.approve('load');
-  game.feed({ type: 'told', id: 'M-1.load.1/begin-execution', no: 'M-1.load.1', gone: true });
+  game.dispatch({ type: 'signal-sent', id: 'M-1.load.1/begin-execution', no: 'M-1.load.1', gone: true });
   expect(game.record().phase).toBe('load');
 });
 
@@ -57,14 +57,14 @@ test('the blocker of an older run has no code, so its record stays as large as i
 
 test('a blocker whose reason is cut keeps nothing of the rest', () => {
   const game = toApproval();
-  game.feed({ type: 'asked', no: 'M-1.load.1', failed: `${'x'.repeat(300)} the rest` });
+  game.dispatch({ type: 'approval-opened', no: 'M-1.load.1', failed: `${'x'.repeat(300)} the rest` });
   expect(game.record().blockers).toHaveLength(1);
   expect(JSON.stringify(game.record().blockers)).not.toContain('the rest');
 });
 
 test('one that could not be opened is asked for again', () => {
   const game = toApproval();
-  game.feed({ type: 'asked', no: 'M-1.load.1', failed: 'no such policy' });
+  game.dispatch({ type: 'approval-opened', no: 'M-1.load.1', failed: 'no such policy' });
   expect(game.record()).toMatchObject({
     blockers: [{ step: 'approval', reason: expect.stringContaining('no such policy') }],
     approvals: [{ state: 'withdrawn' }],
@@ -75,7 +75,7 @@ test('one that could not be opened is asked for again', () => {
 
 test('an edited plan voids: the old approval is told so and withdrawn, whatever it says afterwards', () => {
   const game = toApproval();
-  game.feed({ type: 'asked', no: 'M-1.load.1' });
+  game.dispatch({ type: 'approval-opened', no: 'M-1.load.1' });
   const { terms } = game.record();
   game.say('edit-plan', { planHash: 'c'.repeat(64), planVersion: 2, terms, reason: 'x' });
   expect(told(game)).toEqual([

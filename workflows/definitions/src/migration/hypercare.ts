@@ -10,7 +10,7 @@ import { keyOf, type StepName, type Work, workFor } from './keys.ts';
 import { roundsDue } from './rounds.ts';
 import type { WorkflowState } from './state.ts';
 
-const ofRollback: Record<RollbackStep, StepName> = {
+const rollbackActivities: Record<RollbackStep, StepName> = {
   'carry-back': 'applyReverse',
   'check-held': 'checkReverse',
   'freeze-target': 'freezeTarget',
@@ -25,27 +25,27 @@ const ofRollback: Record<RollbackStep, StepName> = {
 export const nextRollbackStep = ({ rollback }: MigrationRecord): RollbackStep | undefined =>
   rollbackSteps.find((step) => !rollback?.done.includes(step));
 
-const mayBegin = ({ rollback, approvals }: MigrationRecord): boolean =>
+const mayRollBack = ({ rollback, approvals }: MigrationRecord): boolean =>
   rollback !== undefined &&
   (!rollback.late || approvals.some((a) => a.no === rollback.approval && a.state === 'executing'));
 
 /** The step of the rollback that is under way, if there is one. */
 export const rollbackStepNow = (record: MigrationRecord): RollbackStep | undefined =>
-  mayBegin(record) && record.rollback?.off === undefined && !record.rollback?.interrupted
+  mayRollBack(record) && record.rollback?.off === undefined && !record.rollback?.interrupted
     ? nextRollbackStep(record)
     : undefined;
 
-export const inHypercare = (state: WorkflowState, now: number): Work[] => {
+export const hypercareWork = (state: WorkflowState, now: number): Work[] => {
   const { record } = state;
   const { rollback, reverse, finish, delta } = record;
   // Separate keys keep an earlier round's result from being mistaken for a rollback step's.
-  const going = (name: string, step: StepName): Work[] => [
+  const rollbackWork = (name: string, step: StepName): Work[] => [
     { key: `${keyOf(state, 'rollback')}/${rollback?.seq ?? 0}/${name}`, step },
   ];
-  if (rollback?.off) return going('off', 'unfreezeTarget');
-  if (mayBegin(record)) {
+  if (rollback?.off) return rollbackWork('off', 'unfreezeTarget');
+  if (mayRollBack(record)) {
     const next = nextRollbackStep(record);
-    return next === undefined ? [] : going(next, ofRollback[next]);
+    return next === undefined ? [] : rollbackWork(next, rollbackActivities[next]);
   }
   const stopDelta = delta && delta.stoppedAt === undefined ? [workFor(state, 'stopDelta')] : [];
   if (!reverse || reverse.stoppedAt !== undefined) return stopDelta;

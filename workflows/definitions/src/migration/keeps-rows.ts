@@ -10,6 +10,6 @@ export const keepsRows = (
   if (phase === 'rehearsal') return true;
   // The scratch copy is gone, and nobody signs a smoke check that was not rehearsed.
   if (phase === 'approval') return !corrects.smoke || rehearsals.length === 0;
-  // The go is the signature of the corrected plan, and a load-only run has none.
+  // The go/no-go approval signs the corrected plan. A load-only run has no such approval.
   return !terms.loadOnly && ['load', 'verify', 'delta', 'go-no-go'].includes(phase);
 };

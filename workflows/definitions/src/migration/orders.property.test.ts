@@ -68,10 +68,10 @@ test('no end without everything done or undone, no step without its signatures, 
             const last = game.record().approvals.at(-1);
             if (last) game.outcome(last.no, one.approval);
           } else if ('wait' in one) game.wait(one.wait);
-          else if ('cancel' in one) game.feed({ type: 'cancelled' });
+          else if ('cancel' in one) game.dispatch({ type: 'cancelled' });
           else if ('risk' in one)
             for (const { id } of game.state().risks)
-              game.feed({ type: 'risk', id, verdict: one.risk ? { by: 'qiu' } : { refused: 'x' } });
+              game.dispatch({ type: 'risk', id, verdict: one.risk ? { by: 'qiu' } : { refused: 'x' } });
 
           const { record, events } = game.state();
           expect(events.at(-1)?.seq).toBe(events.length + 1);

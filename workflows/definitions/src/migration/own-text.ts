@@ -2,7 +2,7 @@ import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { type Coded, type Text, toField } from '@perennial/messages/plain';
 
 /**
- * A text that the workflow itself words. An older run stores no code: a larger record may be written in more parts,
+ * A message that the workflow creates, not an activity. An older run stores no code: a larger record may be written in more parts,
  * which could change the order of the commands in its history.
  */
 export const ownText = <Field extends string>(

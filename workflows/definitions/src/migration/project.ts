@@ -4,9 +4,9 @@ import type { MigrationProjection, MigrationRecordActivities } from './activitie
 type Written = Pick<MigrationRecordActivities, 'projectMigration'>;
 
 /** Writes the read model. For a large record, sends only the changes since this run's last write. */
-export const projecting = ({ projectMigration }: Written) => {
+export const readModelWriter = ({ projectMigration }: Written) => {
   let known: Known<MigrationProjection> | undefined;
-  const inSeveral = async (whole: MigrationProjection, sent: [MigrationProjection, ...Part[]]) => {
+  const writeInParts = async (whole: MigrationProjection, sent: [MigrationProjection, ...Part[]]) => {
     // The store lacks the base revision, e.g. after the read model was dropped for a rebuild.
     if ((await projectMigration(...sent)) === 'unknown') await projectMigration(...inParts(whole));
   };
@@ -15,6 +15,6 @@ export const projecting = ({ projectMigration }: Written) => {
     const whole = { record, events };
     const sent = inParts(whole, known);
     known = { rev: record.rev, whole: { record, events: [] } };
-    return sent.length === 1 ? projectMigration(...sent) : inSeveral(whole, sent);
+    return sent.length === 1 ? projectMigration(...sent) : writeInParts(whole, sent);
   };
 };

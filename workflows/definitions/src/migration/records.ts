@@ -3,7 +3,7 @@ import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { type ActivityOptions, proxyActivities } from '@temporalio/workflow';
 import type { MigrationRecordActivities } from './activities.ts';
 
-export const recordsOf = ({ no, tenant }: MigrationRecord): MigrationRecordActivities => {
+export const storeActivities = ({ no, tenant }: MigrationRecord): MigrationRecordActivities => {
   const options = (summary: string): ActivityOptions => ({
     startToCloseTimeout: '10s',
     retry: { initialInterval: '500ms', maximumInterval: '10s' },

@@ -53,7 +53,7 @@ test.each(['retry', 'accept-risk'] as const)(
     game.settle(failing('checkTarget', finding));
     expect([game.record().state, signOffCaveat(game.record())]).toEqual(['blocked', 'changed']);
     game.say(name, { finding, approval: 'A-1' });
-    for (const { id } of game.state().risks) game.feed({ type: 'risk', id, verdict: { by: 'qiu' } });
+    for (const { id } of game.state().risks) game.dispatch({ type: 'risk', id, verdict: { by: 'qiu' } });
     expect(stepsOf(game)).toEqual(name === 'retry' ? ['checkTarget', 'clearStaging'] : ['clearStaging']);
     expect(game.record().outcome).toBe('closed');
     expect(signOffCaveat(game.record())).toBe(name === 'retry' ? undefined : 'accepted');
@@ -81,7 +81,7 @@ test('the customer is asked only once the findings of the reconciliation are acc
   const game = loaded(failing('reconcile', 'total'));
   expect(game.record().approvals).toHaveLength(1);
   game.say('accept-risk', { finding: 'total', approval: 'A-1' });
-  game.feed({ type: 'risk', id: game.state().risks[0]?.id ?? '', verdict: { by: 'qiu' } });
+  game.dispatch({ type: 'risk', id: game.state().risks[0]?.id ?? '', verdict: { by: 'qiu' } });
   expect(game.record().approvals).toHaveLength(2);
 });
 

@@ -6,7 +6,7 @@ import type { Outcome } from '../approval/contract.ts';
 import { draftOf } from '../flow/draft.ts';
 import { resumeGates } from '../flow/gates.ts';
 import { advance } from './advance.ts';
-import { begin } from './apply.ts';
+import { initialState } from './apply.ts';
 import { catchUpAgain } from './checks.ts';
 import { backOut } from './cutover.ts';
 import { block, type Draft } from './draft.ts';
@@ -86,7 +86,7 @@ export const resumeMigration = (
   approvals: readonly Outcome[],
   now: number,
 ): WorkflowState => {
-  const draft: Draft = draftOf(begin({ record }, { id: record.workflow.id, runId: '' }), now);
+  const draft: Draft = draftOf(initialState({ record }, { id: record.workflow.id, runId: '' }), now);
   for (const outcome of resumeGates(draft, approvals)) handleOutcome(draft, outcome);
   if (record.phase === 'hypercare') inHypercare(draft);
   else if (record.phase === 'cut-over' || record.phase === 'smoke') inCutover(draft);

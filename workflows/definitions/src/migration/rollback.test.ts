@@ -121,7 +121,7 @@ test('writes that would stay behind are accepted by signature, as many as were t
     { step: 'checkReverse', table: 'items', finding: 'L0.back.held', waivable: true },
   ]);
   game.say('accept-risk', { table: 'items', finding: 'L0.back.held', approval: 'signed' });
-  for (const { id } of game.state().risks) game.feed({ type: 'risk', id, verdict: { by: 'qiu' } });
+  for (const { id } of game.state().risks) game.dispatch({ type: 'risk', id, verdict: { by: 'qiu' } });
   game.say('rollback', { reason: 'again' });
   game.settle(staying(4));
   expect(game.record().rollback).toBeUndefined();
@@ -136,7 +136,7 @@ test('an old system that is gone for good: somebody signs that there is no way b
   game.settle(({ step }) => (step === 'closeReverse' ? new Error('no such host') : undefined));
   expect(game.blockers()).toMatchObject([{ step: 'closeReverse', finding: 'way-back', waivable: true }]);
   game.say('accept-risk', { finding: 'way-back', approval: 'signed' });
-  for (const { id } of game.state().risks) game.feed({ type: 'risk', id, verdict: { by: 'qiu' } });
+  for (const { id } of game.state().risks) game.dispatch({ type: 'risk', id, verdict: { by: 'qiu' } });
   game.settle();
   expect(game.record()).toMatchObject({ outcome: 'closed', reverse: { closedAt: expect.any(Number) } });
 });

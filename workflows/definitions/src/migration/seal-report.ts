@@ -2,7 +2,7 @@ import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { proxyActivities } from '@temporalio/workflow';
 import type { MigrationReportActivities } from './activities.ts';
 
-/** The last thing a run does, however it has ended. */
+/** Stores the run's final report. It is the last step, however the run has ended. */
 export const sealReport = async (
   { tenant, no, planHash }: MigrationRecord,
   taskQueue: string,

@@ -15,25 +15,28 @@ import { runStep } from './run-step.ts';
 import { nextSlotCheckAt } from './slot.ts';
 import { startCopy } from './start-copy.ts';
 import type { ReducerEvent, RiskRequest, WorkflowState } from './state.ts';
-import { workOf } from './work.ts';
+import { pendingWork } from './work.ts';
 
 type Deps = {
   state: () => WorkflowState;
-  feed: (what: ReducerEvent) => void;
+  dispatch: (event: ReducerEvent) => void;
   taskQueue: string;
   heartbeatMs: number;
   records: MigrationRecordActivities;
 };
 
-export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps) => {
+export const startWork = ({ state, dispatch, taskQueue, heartbeatMs, records }: Deps) => {
   // Derive the queue names from the workflow's, so that tests with their own queues stay isolated.
   const io = taskQueue.replace(/-flow$/, '-io');
   const copy = taskQueue.replace(/-flow$/, '-copy');
-  const steps = workTracker((work: Work) => runStep(state().record, work, { io, copy, heartbeatMs }), feed);
-  const aside = backgroundTasks(feed);
-  let toldPaused = state().record.pausedAt !== undefined;
+  const steps = workTracker(
+    (work: Work) => runStep(state().record, work, { io, copy, heartbeatMs }),
+    dispatch,
+  );
+  const tasks = backgroundTasks(dispatch);
+  let areCopiesPaused = state().record.pausedAt !== undefined;
 
-  const tellCopy = async (record: MigrationRecord, table: string, signal: string): Promise<undefined> => {
+  const signalCopy = async (record: MigrationRecord, table: string, signal: string): Promise<undefined> => {
     await getExternalWorkflowHandle(copyTableId(record, loadOf(record), table))
       .signal(signal)
       // A finished child reports its own outcome.
@@ -42,14 +45,14 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
 
   const copyTable = async (record: MigrationRecord, table: TableRun): Promise<undefined> => {
     const of = { load: loadOf(record), table: table.name, attempt: table.attempt };
-    const lost = (reason: string): void => feed({ type: 'lost', ...of, reason });
+    const lost = (reason: string): void => dispatch({ type: 'lost', ...of, reason });
     const handle = await startCopy(record, table, heartbeatMs);
     // The child's final signal arrives first, so `lost` matters only if it ended without one.
     void handle?.result().then(
       () => lost(english('run.workflowSilent')),
       (e: unknown) => lost(reasonOf(e)),
     );
-    if (state().record.pausedAt !== undefined) await tellCopy(record, table.name, pauseSignal);
+    if (state().record.pausedAt !== undefined) await signalCopy(record, table.name, pauseSignal);
   };
 
   const stopCopy = async (
@@ -65,9 +68,9 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
     }
   };
 
-  const ask = async (record: MigrationRecord, no: string): Promise<ApprovalOpened> => {
+  const requestApproval = async (record: MigrationRecord, no: string): Promise<ApprovalOpened> => {
     const approval = record.approvals.find((a) => a.no === no);
-    if (!approval) return { type: 'asked', no };
+    if (!approval) return { type: 'approval-opened', no };
     const { tenant, planHash, planVersion, customer, title, author } = record;
     const { gate, attempt, policy, at } = approval;
     return openApproval(no, () =>
@@ -92,7 +95,7 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
     );
   };
 
-  const check = async (record: MigrationRecord, { id, body }: RiskRequest): Promise<ReducerEvent> => {
+  const checkRisk = async (record: MigrationRecord, { id, body }: RiskRequest): Promise<ReducerEvent> => {
     const { tenant, no, planHash, blockers } = record;
     const { table, finding, approval } = body;
     const evidence = blockers.find((b) => b.finding === finding && b.table === table)?.reason ?? '';
@@ -116,36 +119,36 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
       () => ({ type: 'slot' }),
     );
 
-  const copies = (record: MigrationRecord, mayBegin: boolean): void => {
+  const startCopies = (record: MigrationRecord, mayBegin: boolean): void => {
     const copying = record.tables.filter((t) => t.state === 'copying' && t.batch === undefined);
     for (const table of copying) {
       // Includes the plan version, because attempts restart at 1 under a new plan.
       const key = `${record.planVersion}/${loadOf(record)}/${table.name}/${table.attempt}`;
-      if (record.abort) aside.once(`stop/${key}`, () => stopCopy(record, table));
-      else if (mayBegin) aside.once(`copy/${key}/${table.silences ?? 0}`, () => copyTable(record, table));
+      if (record.abort) tasks.once(`stop/${key}`, () => stopCopy(record, table));
+      else if (mayBegin) tasks.once(`copy/${key}/${table.silences ?? 0}`, () => copyTable(record, table));
     }
     const paused = record.pausedAt !== undefined;
-    if (paused === toldPaused) return;
-    toldPaused = paused;
+    if (paused === areCopiesPaused) return;
+    areCopiesPaused = paused;
     const signal = paused ? pauseSignal : resumeSignal;
     for (const { name } of copying)
-      aside.once(`${signal}/${record.seq}/${name}`, () => tellCopy(record, name, signal));
+      tasks.once(`${signal}/${record.seq}/${name}`, () => signalCopy(record, name, signal));
   };
 
-  const startDue = (leaving: boolean): void => {
-    const { record, asking, tell: telling, risks } = state();
-    const mayBegin = !leaving && record.pausedAt === undefined;
-    steps.keep(workOf(state(), Date.now()), mayBegin);
-    copies(record, mayBegin);
+  const startDue = (isContinuingAsNew: boolean): void => {
+    const { record, asking, tell: signals, risks } = state();
+    const mayBegin = !isContinuingAsNew && record.pausedAt === undefined;
+    steps.keep(pendingWork(state(), Date.now()), mayBegin);
+    startCopies(record, mayBegin);
     if ((nextSlotCheckAt(record) ?? Infinity) <= Date.now())
-      aside.once(`slot/${record.delta?.slot?.checkedAt}`, () => watchSlot(record));
-    for (const no of asking) aside.once(`ask/${no}`, () => ask(record, no));
+      tasks.once(`slot/${record.delta?.slot?.checkedAt}`, () => watchSlot(record));
+    for (const no of asking) tasks.once(`requestApproval/${no}`, () => requestApproval(record, no));
     // Hold signals until the approval has been opened.
-    for (const one of telling)
+    for (const one of signals)
       if (!asking.includes(one.no))
-        aside.once(`tell/${one.command.id}`, () => signalApproval(record.tenant, one));
-    for (const risk of risks) aside.once(`risk/${risk.id}`, () => check(record, risk));
+        tasks.once(`tell/${one.command.id}`, () => signalApproval(record.tenant, one));
+    for (const risk of risks) tasks.once(`risk/${risk.id}`, () => checkRisk(record, risk));
   };
 
-  return { startDue, idle: (): boolean => steps.idle() && aside.idle() };
+  return { startDue, idle: (): boolean => steps.idle() && tasks.idle() };
 };

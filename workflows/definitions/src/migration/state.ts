@@ -32,11 +32,12 @@ export type WorkflowState = {
   quietUntil?: number;
   /** After a restart before the cutover: the databases have yet to confirm that users are on the old system. */
   isUnconfirmed?: true;
-  /** Progress the read model does not show yet. */
+  /** Whether there is progress that the read model does not show yet. */
   unshown: boolean;
   shownAt: number;
   /** Approvals to be opened. */
   asking: string[];
+  /** Signals to send to approvals. */
   tell: OutgoingSignal[];
   signers?: Signers;
   risks: RiskRequest[];
@@ -53,9 +54,9 @@ export type ReducerEvent =
   | { type: 'approval'; outcome: Outcome }
   | { type: 'signers'; missing: MissingSigners }
   /** `failed`: it could not be opened, and why. */
-  | { type: 'asked'; no: string; failed?: string }
+  | { type: 'approval-opened'; no: string; failed?: string }
   /** `gone`: the approval workflow has already ended. */
-  | { type: 'told'; id: string; no: string; gone: boolean }
+  | { type: 'signal-sent'; id: string; no: string; gone: boolean }
   | { type: 'risk'; id: string; verdict: { by: string } | { refused: string } }
   /** `counts`: absent where the replication slot could not be measured. */
   | { type: 'slot'; counts?: Record<string, number> }

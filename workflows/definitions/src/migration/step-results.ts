@@ -26,7 +26,7 @@ import { cancelRollback, mayCancelRollback } from './rollback.ts';
 import { handleStalled } from './stalled.ts';
 import { handleTables, updateCounts } from './tables.ts';
 import { reloads } from './throttle.ts';
-import { workOf } from './work.ts';
+import { pendingWork } from './work.ts';
 
 /** An accepted rollback loss covers only the exact evidence that was signed, not later losses. */
 const rollbackChecks: readonly StepName[] = ['checkReverse', 'verifyReverse'];
@@ -63,7 +63,7 @@ const mustBeLast = (record: MigrationRecord, { step }: Work): boolean =>
 /**
  * Unaccepted findings block regardless of the verdict. A non-passing verdict blocks even without findings.
  */
-const openOf = (
+const openFindings = (
   record: MigrationRecord,
   work: Work,
   { verdict, findings, counts = {} }: StepResult,
@@ -109,7 +109,7 @@ const passTable = ({ state }: Draft, name: string, verdict: Verdict): void => {
 };
 
 /** The source is frozen during a cutover, so a failure backs out immediately. */
-const isForward = ({ phase, cutover, abort }: MigrationRecord): boolean =>
+const isCutoverUnderWay = ({ phase, cutover, abort }: MigrationRecord): boolean =>
   (phase === 'cut-over' || phase === 'smoke') && !cutover?.backOut && !abort;
 
 /** Until users are switched back, a failure cancels the rollback and unfreezes the new system. */
@@ -117,7 +117,7 @@ const isCancellableRollback = (record: MigrationRecord): boolean =>
   rollbackStepNow(record) !== undefined && mayCancelRollback(record);
 
 const current = ({ state, now }: Draft, key: string): Work | undefined =>
-  workOf(state, now).find((w) => w.key === key);
+  pendingWork(state, now).find((w) => w.key === key);
 
 export const handleResult = (draft: Draft, key: string, answer: StepResult): void => {
   const { record } = draft.state;
@@ -131,7 +131,7 @@ export const handleResult = (draft: Draft, key: string, answer: StepResult): voi
   // A rollback runs its own check for lost writes.
   if (!record.rollback && (work.step === 'applyReverse' || work.step === 'closeReverse'))
     handleStalled(draft, work.step === 'applyReverse' ? answer.stalled : []);
-  const open = openOf(record, work, answer);
+  const open = openFindings(record, work, answer);
   if (work.step === 'probe' && open.length === 0) {
     const fault = handleTables(draft, answer.tables);
     if (fault !== undefined) {
@@ -151,7 +151,7 @@ export const handleResult = (draft: Draft, key: string, answer: StepResult): voi
       return;
     }
     blockBy(draft, work, open);
-    if (isForward(record)) backOut(draft, reason);
+    if (isCutoverUnderWay(record)) backOut(draft, reason);
   } else if (work.step === 'verifyTable' && work.table !== undefined)
     passTable(draft, work.table, answer.verdict);
   else passStep(draft, work, answer.counts);
@@ -167,7 +167,7 @@ export const handleFailure = (draft: Draft, key: string, reason: Text): void => 
     handleBatch(draft, work);
     return;
   }
-  if (isForward(draft.state.record)) {
+  if (isCutoverUnderWay(draft.state.record)) {
     backOut(draft, stepReason(work, reason));
     return;
   }
@@ -190,7 +190,7 @@ export const passAccepted = (draft: Draft, step: string, table: string | undefin
   const { state, now } = draft;
   const { blockers } = state.record;
   if (blockers.some((b) => b.step === step && (step !== 'verifyTable' || b.table === table))) return;
-  // Other work may be running by now, so `workOf` may not list the accepted check.
+  // Other work may be running by now, so `pendingWork` may not list the accepted check.
   if (step === 'compareAll' || step === 'reconcile' || step === 'checkTarget') {
     passStep(draft, workFor(state, step));
     return;
@@ -200,7 +200,7 @@ export const passAccepted = (draft: Draft, step: string, table: string | undefin
     else if (step === 'verifyInvariants') passStep(draft, workFor(state, step));
     return;
   }
-  const work = workOf(state, now).find(
+  const work = pendingWork(state, now).find(
     (w) => w.step === step && w.table === (step === 'verifyTable' ? table : undefined),
   );
   if (!work) return;

@@ -70,7 +70,7 @@ const copies = (state: WorkflowState): boolean => {
 };
 
 /** Starts the next tables of the first incomplete wave. */
-export const dispatch = ({ state, now }: Draft): void => {
+export const startNextTables = ({ state, now }: Draft): void => {
   const { record } = state;
   if (record.pausedAt !== undefined || record.abort || !copies(state)) return;
   const open = record.tables
@@ -105,7 +105,7 @@ const copyingTable = (
     ? record.tables.find((t) => t.name === of.table && t.attempt === of.attempt && t.state === 'copying')
     : undefined;
 
-export const park = (
+export const blockTable = (
   draft: Draft,
   of: Pick<TableProgress, 'load' | 'table' | 'attempt'>,
   reason: Text,
@@ -136,11 +136,11 @@ export const handleProgress = (draft: Draft, progress: TableProgress): void => {
   }
   if (progress.state !== 'parked') return;
   const { reason = english('run.workflowSilent') } = progress;
-  park(draft, progress, fromField('reason', { ...progress, reason }));
+  blockTable(draft, progress, fromField('reason', { ...progress, reason }));
 };
 
 /** Queues a table to resume its copy from the ledger and be verified again. */
-export const planAgain = ({ state: { record } }: Draft, name: string): void => {
+export const queueTableAgain = ({ state: { record } }: Draft, name: string): void => {
   const table = record.tables.find((t) => t.name === name);
   if (!table || table.state === 'copying') return;
   table.state = 'planned';

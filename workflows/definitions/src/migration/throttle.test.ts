@@ -1,6 +1,6 @@
 import { defaultDisplay } from '@perennial/domain/flow/display/rules';
 import { expect, test } from 'vitest';
-import { detailsOf } from './details.ts';
+import { currentDetails } from './details.ts';
 import { aPlan, play } from './testing/play.ts';
 
 const steps = (game: ReturnType<typeof play>): string[] => game.due().map(({ step }) => step);
@@ -22,7 +22,7 @@ test('limits are told to the lanes at once, again in the next phase that copies,
     reason: 'month end',
     data: { lanes: 1, rowsPerSecond: 5_000 },
   });
-  expect(detailsOf(game.state(), game.now(), defaultDisplay)).toContain('并发上限 1，限速每秒 5000 行');
+  expect(currentDetails(game.state(), game.now(), defaultDisplay)).toContain('并发上限 1，限速每秒 5000 行');
   // Nothing is being copied yet; the limits are set when copying starts.
   expect(steps(game)).toEqual(['profile']);
   answerNext(game);
@@ -40,6 +40,6 @@ test('limits are told to the lanes at once, again in the next phase that copies,
   expect(game.say('throttle', { off: true })).toBeUndefined();
   expect(game.record().throttle).not.toHaveProperty('lanes');
   expect(steps(game).filter((step) => step === 'setPace')).toHaveLength(1);
-  expect(detailsOf(game.state(), game.now(), defaultDisplay)).not.toContain('限速');
+  expect(currentDetails(game.state(), game.now(), defaultDisplay)).not.toContain('限速');
   expect(game.say('throttle', { off: true })).toBe('throttle.none');
 });

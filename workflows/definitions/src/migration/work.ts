@@ -13,8 +13,8 @@ import {
 } from '@perennial/domain/migration/run/rules';
 import { gateOf } from '../flow/gates.ts';
 import { batchWork, copyingBatches, inBatches } from './batches.ts';
-import { catchingUp, isChecked, nextCheck } from './checks.ts';
-import { inHypercare, nextRollbackStep } from './hypercare.ts';
+import { catchUpWork, isChecked, nextCheck } from './checks.ts';
+import { hypercareWork, nextRollbackStep } from './hypercare.ts';
 import { isDone, keyOf, type StepName, type Work, workFor } from './keys.ts';
 import { followsFirst, roundsDue } from './rounds.ts';
 import type { WorkflowState } from './state.ts';
@@ -25,7 +25,7 @@ import { pendingPaceUpdate } from './throttle.ts';
 const verifiedAtOnce = 2;
 
 /** The first unfinished step, if any. */
-const first = (state: WorkflowState, steps: readonly StepName[]): Work[] =>
+const firstUnfinished = (state: WorkflowState, steps: readonly StepName[]): Work[] =>
   steps
     .filter((step) => !isDone(state, step))
     .slice(0, 1)
@@ -39,10 +39,10 @@ export const allCopied = ({ tables }: Tables): boolean => hasAll(tables, 'copied
 const allVerified = ({ tables }: Tables): boolean => hasAll(tables, 'verified', 'sealed');
 const allSealed = ({ tables }: Tables): boolean => hasAll(tables, 'sealed');
 
-/** Verification waits at so many blockers: all of them travel in the workflow's payloads. */
+/** Verification pauses at this many blockers, because every payload of the workflow contains them all. */
 const maxBlockers = 400;
 
-const verifying = (state: WorkflowState): Work[] => {
+const verificationWork = (state: WorkflowState): Work[] => {
   const { record } = state;
   if (!allCopied(record)) return [];
   const blocked = new Set(record.blockers.map((b) => b.table));
@@ -63,15 +63,15 @@ const verifying = (state: WorkflowState): Work[] => {
     );
 };
 
-const rehearsing = (state: WorkflowState): Work[] => {
-  const prepared = first(state, ['prepareRehearsal']);
+const rehearsalWork = (state: WorkflowState): Work[] => {
+  const prepared = firstUnfinished(state, ['prepareRehearsal']);
   if (prepared.length > 0) return prepared;
-  const left = verifying(state);
+  const left = verificationWork(state);
   if (left.length > 0) return left;
-  return allVerified(state.record) && isChecked(state) ? first(state, ['endRehearsal']) : [];
+  return allVerified(state.record) && isChecked(state) ? firstUnfinished(state, ['endRehearsal']) : [];
 };
 
-const ofCutover: Record<CutoverStep, StepName> = {
+const cutoverActivities: Record<CutoverStep, StepName> = {
   'freeze': 'freeze',
   'barrier': 'barrier',
   'last-delta': 'lastDelta',
@@ -83,37 +83,44 @@ const ofCutover: Record<CutoverStep, StepName> = {
   'smoke': 'smoke',
 };
 export const cutoverStepOf = (step: StepName): CutoverStep | undefined =>
-  cutoverSteps.find((name) => ofCutover[name] === step);
+  cutoverSteps.find((name) => cutoverActivities[name] === step);
 export const nextCutoverStep = ({ cutover }: MigrationRecord): CutoverStep | undefined =>
   cutoverSteps.find((step) => !cutover?.done.includes(step));
 
-const undoing: Record<Compensation, StepName> = {
+const compensationActivities: Record<Compensation, StepName> = {
   'unfreeze': 'unfreeze',
   'unflip': 'unflip',
   'return-writes': 'returnWrites',
   'stop-reverse': 'stopReverse',
 };
 
-const cuttingOver = (state: WorkflowState): Work[] => {
+const cutoverWork = (state: WorkflowState): Work[] => {
   const { cutover } = state.record;
   if (!cutover) return [];
   if (cutover.backOut) {
     const last = cutover.undo.at(-1);
     return last === undefined
       ? []
-      : [{ key: `${keyOf(state, 'undo')}/${cutover.undo.length}/${last}`, step: undoing[last] }];
+      : [
+          {
+            key: `${keyOf(state, 'undo')}/${cutover.undo.length}/${last}`,
+            step: compensationActivities[last],
+          },
+        ];
   }
   const next = nextCutoverStep(state.record);
-  return cutover.frozenAt === undefined || next === undefined ? [] : [workFor(state, ofCutover[next])];
+  return cutover.frozenAt === undefined || next === undefined
+    ? []
+    : [workFor(state, cutoverActivities[next])];
 };
 
 export const isCopying = ({ tables }: MigrationRecord): boolean => tables.some((t) => t.state === 'copying');
 
 /** Abort steps in order. They start once any cutover is backed out and all copies have stopped. */
-export const aborting = (state: WorkflowState): Work[] => {
+export const abortWork = (state: WorkflowState): Work[] => {
   const { record } = state;
   if (record.cutover && !record.cutover.backOut?.endedAt && record.cutover.frozenAt !== undefined)
-    return cuttingOver(state);
+    return cutoverWork(state);
   // A batch is not cancelled but waited for: the load is undone only once nobody writes any more.
   if (isCopying(record)) return copyingBatches(state);
   const isLoading = hasBegunLoad(record);
@@ -123,7 +130,7 @@ export const aborting = (state: WorkflowState): Work[] => {
     ...(isLoading && !record.abort?.keepsRows ? (['discardLoad'] as const) : []),
     ...(record.terms.staged ? (['clearStaging'] as const) : []),
   ];
-  return first(
+  return firstUnfinished(
     state,
     steps.filter((step) => !record.abort?.skipped?.includes(step)),
   );
@@ -137,7 +144,9 @@ const afterChecks = ({ terms }: MigrationRecord): StepName[] =>
   terms.loadOnly ? ['setSequences', 'stopDelta', ...(terms.delivers ? (['deliver'] as const) : [])] : [];
 
 export const isLoadComplete = (state: WorkflowState): boolean =>
-  allVerified(state.record) && isChecked(state) && first(state, afterChecks(state.record)).length === 0;
+  allVerified(state.record) &&
+  isChecked(state) &&
+  firstUnfinished(state, afterChecks(state.record)).length === 0;
 
 /** Either side may have changed while the signature was awaited. */
 const afterSignOff: StepName[] = ['checkFiles', 'checkTarget'];
@@ -167,49 +176,49 @@ export const dueOutcome = (state: WorkflowState): Outcome | undefined => {
   return isAccepted || mayClose(record) ? 'closed' : undefined;
 };
 
-const wanted = (state: WorkflowState, now: number): Work[] => {
+const phaseWork = (state: WorkflowState, now: number): Work[] => {
   const { record } = state;
   if (record.state === 'ready' || record.outcome !== undefined) return [];
   if (interruptionOf(record) || state.quietUntil !== undefined) return [];
-  if (record.abort) return aborting(state);
+  if (record.abort) return abortWork(state);
   if ((state.isUnconfirmed && !isBackingOut(record)) || record.rollback?.interrupted)
     return [workFor(state, 'findLiveSystem')];
-  if (record.terms.staged && dueOutcome(state)) return first(state, ['clearStaging']);
+  if (record.terms.staged && dueOutcome(state)) return firstUnfinished(state, ['clearStaging']);
   switch (record.phase) {
     case 'requirements':
-      return first(state, ['probe']);
+      return firstUnfinished(state, ['probe']);
     case 'profile':
-      return first(state, ['profile']);
+      return firstUnfinished(state, ['profile']);
     case 'rehearsal':
-      return [...pendingPaceUpdate(state), ...copyingBatches(state), ...rehearsing(state)];
+      return [...pendingPaceUpdate(state), ...copyingBatches(state), ...rehearsalWork(state)];
     case 'approval':
       return [];
     case 'load':
-      return [...pendingPaceUpdate(state), ...copyingBatches(state), ...first(state, loadSteps)];
+      return [...pendingPaceUpdate(state), ...copyingBatches(state), ...firstUnfinished(state, loadSteps)];
     case 'verify':
-      if (record.terms.loadOnly && isChecked(state)) return first(state, afterChecks(record));
+      if (record.terms.loadOnly && isChecked(state)) return firstUnfinished(state, afterChecks(record));
       return [
         ...pendingPaceUpdate(state),
-        ...(followsFirst(record) ? roundsDue(state, now) : verifying(state)),
+        ...(followsFirst(record) ? roundsDue(state, now) : verificationWork(state)),
       ];
     case 'reconciliation':
-      return first(state, isSignedOff(record) ? afterSignOff : ['reconcile']);
+      return firstUnfinished(state, isSignedOff(record) ? afterSignOff : ['reconcile']);
     case 'delta':
-      return catchingUp(state, now);
+      return catchUpWork(state, now);
     case 'go-no-go':
       return roundsDue(state, now);
     case 'cut-over':
     case 'smoke':
-      return cuttingOver(state);
+      return cutoverWork(state);
     case 'hypercare':
-      return inHypercare(state, now);
+      return hypercareWork(state, now);
   }
 };
 
 /** Pending work, excluding blocked steps. */
-export const workOf = (state: WorkflowState, now: number): Work[] => {
+export const pendingWork = (state: WorkflowState, now: number): Work[] => {
   const { blockers } = state.record;
-  return wanted(state, now).filter(
+  return phaseWork(state, now).filter(
     (w) => !blockers.some((b) => b.step === w.step && (b.table === w.table || w.table === undefined)),
   );
 };

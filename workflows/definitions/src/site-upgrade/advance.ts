@@ -2,7 +2,7 @@
 
 import { isRollingBack, type SiteState } from '@perennial/domain/upgrade/site/rules';
 import { msg, toField } from '@perennial/messages/plain';
-import { leaveOut } from '../flow/phase-clock.ts';
+import { excludeTime } from '../flow/phase-clock.ts';
 import { type Action, isDown, letsUsersIn, nextAction, upgradeActions } from './actions.ts';
 import { block, type Draft } from './draft.ts';
 import { end } from './end.ts';
@@ -68,7 +68,7 @@ const begin = (draft: Draft, action: Action): void => {
   const { record } = state;
   const run = record.stages.at(-1);
   if (run && run.endedAt === undefined && state.idleSince !== undefined)
-    leaveOut(run, Math.max(state.idleSince, run.startedAt), now);
+    excludeTime(run, Math.max(state.idleSince, run.startedAt), now);
   delete state.idleSince;
   // Holding again does not take the site back to an earlier stage.
   const keepsStage = action.does === 'hold' && action.stage === 'drain' && state.done.includes('invariants');

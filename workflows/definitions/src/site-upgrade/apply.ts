@@ -25,7 +25,7 @@ export type Beginning = Pick<WorkflowState, 'record' | 'terms' | 'renewal' | 'is
  * A planned or ended site waits for an order or command. One that was in progress has lost its workflow, so it
  * is blocked for a person.
  */
-export const begin = (
+export const initialState = (
   { record: { checkpoint, ...record }, terms, renewal, approvals = [], isFree, isResumable }: Beginning,
   workflow: { id: string; runId: string },
   now: number,
@@ -71,40 +71,40 @@ export const begin = (
   return draft.state;
 };
 
-const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): void => {
-  switch (what.type) {
+const handleEvent = (draft: Draft, event: Exclude<ReducerEvent, FlushEvent>): void => {
+  switch (event.type) {
     case 'command':
-      handleCommand(draft, what.command);
+      handleCommand(draft, event.command);
       return;
     case 'order':
-      handleOrder(draft, what.order);
+      handleOrder(draft, event.order);
       return;
     case 'answered':
-      handleResult(draft, what.key, what.answer);
+      handleResult(draft, event.key, event.answer);
       return;
     case 'held-up':
-      handleStall(draft, what);
+      handleStall(draft, event);
       return;
     case 'window':
-      handleWindow(draft, what.key, what.answer);
+      handleWindow(draft, event.key, event.answer);
       return;
     case 'failed':
-      handleFailure(draft, what.key, fromField('reason', what));
+      handleFailure(draft, event.key, fromField('reason', event));
       return;
     case 'counted':
-      handleCount(draft, what.result);
+      handleCount(draft, event.result);
       return;
     case 'released':
-      handleRelease(draft, what.result);
+      handleRelease(draft, event.result);
       return;
     case 'approval':
-      handleOutcome(draft, what.outcome);
+      handleOutcome(draft, event.outcome);
       return;
-    case 'asked':
-      handleApprovalOpened(draft, what);
+    case 'approval-opened':
+      handleApprovalOpened(draft, event);
       return;
-    case 'told':
-      atGate(draft, (gate) => handleSignalSent(gate, what));
+    case 'signal-sent':
+      atGate(draft, (gate) => handleSignalSent(gate, event));
       return;
     case 'deadline':
       fireDeadlines(draft);
@@ -112,17 +112,17 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
   }
 };
 
-const written = (before: WorkflowState, what: FlushEvent): WorkflowState => {
-  const next = handleFlush(before, what, nextDeadline(before)?.at);
-  if (what.type === 'reflush') return next;
+const written = (before: WorkflowState, event: FlushEvent): WorkflowState => {
+  const next = handleFlush(before, event, nextDeadline(before)?.at);
+  if (event.type === 'reflush') return next;
   // Keep a reflush requested during the write, which did not include that change.
-  return { ...next, reflush: what.type === 'flushed' && before.reflush };
+  return { ...next, reflush: event.type === 'flushed' && before.reflush };
 };
 
-export const apply = (before: WorkflowState, what: ReducerEvent, now: number): WorkflowState => {
-  if (isFlush(what)) return written(before, what);
+export const apply = (before: WorkflowState, event: ReducerEvent, now: number): WorkflowState => {
+  if (isFlush(event)) return written(before, event);
   const draft: Draft = draftOf(before, now);
-  handleEvent(draft, what);
+  handleEvent(draft, event);
   advance(draft);
   if (draft.state.current?.key !== before.current?.key) clearStall(draft);
   return draft.state;

@@ -3,7 +3,7 @@ import type { SearchAttributes } from '@temporalio/workflow';
 import { slaAttributes } from '../flow/attributes.ts';
 import type { WorkflowState } from './state.ts';
 
-export const attributesOf = ({ record, idleSince }: WorkflowState): SearchAttributes => {
+export const searchAttributes = ({ record, idleSince }: WorkflowState): SearchAttributes => {
   const { outcome, stages, state, stage, nextDeadline } = record;
   return {
     Phase: [state === 'running' ? stage : state],

@@ -104,7 +104,7 @@ const lostAt = (name, script) => {
   return { site, attempt: lost.record().attempt };
 };
 const count = (site, tables) =>
-  site.feed({
+  site.dispatch({
     type: 'counted',
     result: {
       type: 'answered',

@@ -6,7 +6,7 @@ import { type SiteRefusal, siteRefusals } from '@perennial/domain/upgrade/site/r
 import type { RenewalRefusal } from '@perennial/domain/upgrade/site/renewal/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
-import { detailsOf } from './details.ts';
+import { currentDetails } from './details.ts';
 import { minute, play, type Script, type SiteDriver } from './testing/play.ts';
 
 const key: Actor = { id: 'k-1', kind: 'key', role: 'engineer' };
@@ -247,7 +247,7 @@ test('a rollback waits for its window but needs no slot', () => {
 });
 
 test('the details of a site show its window only while it runs, and its rollback afterwards', () => {
-  const details = (game: ReturnType<typeof play>): string => detailsOf(game.state(), 0, defaultDisplay);
+  const details = (game: ReturnType<typeof play>): string => currentDetails(game.state(), 0, defaultDisplay);
   expect(details(until('run schema'))).toMatch(/停机中：.*状态：升级中.*维护窗口/s);
   expect(details(rolledBack())).toMatch(/状态：已回退.*回退：已完成：步骤或检查未通过，原因见控制台\n/s);
   for (const game of [done(), rolledBack(), skipped()])

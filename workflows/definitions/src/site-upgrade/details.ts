@@ -45,7 +45,7 @@ const rollback = (w: DetailsWriter, record: SiteUpgrade): string | undefined => 
   return labelled(isRunning ? t('进行中', 'in progress') : result, reasonText(w, last));
 };
 
-export const detailsOf = (
+export const currentDetails = (
   state: WorkflowState,
   _now?: number,
   display: Display = workflowDisplay(),

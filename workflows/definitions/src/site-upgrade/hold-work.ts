@@ -9,26 +9,26 @@ import type { ReducerEvent, WorkflowState } from './state.ts';
 
 type Deps = {
   state: () => WorkflowState;
-  feed: (what: ReducerEvent) => void;
+  dispatch: (what: ReducerEvent) => void;
   records: Pick<SiteRecordActivities, 'draftLossApproval'>;
   io: string;
 };
 
 export const holdWork = ({
   state,
-  feed,
+  dispatch,
   records,
   io,
-}: Deps): { startDue: (leaving: boolean) => void; idle: () => boolean } => {
-  const tasks = backgroundTasks(feed);
+}: Deps): { startDue: (isContinuingAsNew: boolean) => void; idle: () => boolean } => {
+  const tasks = backgroundTasks(dispatch);
   const counts = workTracker(
     ({ key }: { key: string }) => runCount(state(), key, io),
-    (result) => feed({ type: 'counted', result }),
+    (result) => dispatch({ type: 'counted', result }),
   );
   const open = async (no: string): Promise<ApprovalOpened> => {
     const { tenant, customer, upgrade, site, planHash, from, to, heldRollback, approvals } = state().record;
     const approval = approvals?.find((one) => one.no === no);
-    if (!approval || !heldRollback?.loss) return { type: 'asked', no };
+    if (!approval || !heldRollback?.loss) return { type: 'approval-opened', no };
     const { loss, reason } = heldRollback;
     return openApproval(no, () =>
       records.draftLossApproval({
@@ -46,9 +46,9 @@ export const holdWork = ({
     );
   };
   return {
-    startDue: (leaving) => {
+    startDue: (isContinuingAsNew) => {
       const key = countKey(state());
-      counts.keep(key ? [{ key }] : [], !leaving);
+      counts.keep(key ? [{ key }] : [], !isContinuingAsNew);
       const { asking = [], tell = [] } = state().gate ?? {};
       for (const no of asking) tasks.once(no, () => open(no));
       for (const one of tell)

@@ -18,10 +18,13 @@ const oneWay = (recipe = {}, more = {}) =>
   });
 
 const count = (site, loss) =>
-  site.feed({ type: 'counted', result: { type: 'answered', key: countKey(site.state()), answer: { loss } } });
+  site.dispatch({
+    type: 'counted',
+    result: { type: 'answered', key: countKey(site.state()), answer: { loss } },
+  });
 const decide = (site, ...states) => {
   const { no } = site.record().approvals.at(-1);
-  for (const state of states) site.feed({ type: 'approval', outcome: { no, state, mayNotExecute: [] } });
+  for (const state of states) site.dispatch({ type: 'approval', outcome: { no, state, mayNotExecute: [] } });
 };
 const counting = (loss) => (action) => (action.does === 'count' ? { loss } : undefined);
 const failing = (name, stage) => (action) =>
@@ -77,7 +80,7 @@ describe('after users are back', () => {
 
   test('a count that fails is an unknown loss', () => {
     const site = requested();
-    site.feed({
+    site.dispatch({
       type: 'counted',
       result: { type: 'failed', key: countKey(site.state()), reason: 'no route' },
     });

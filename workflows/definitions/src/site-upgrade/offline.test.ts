@@ -12,7 +12,7 @@ const migrating = ({ site, terms } = {}) => {
     () => game.state().current?.name === 'run schema',
   );
   const alerts = () => game.state().events.filter(({ kind }) => /downtime|unreachable/.test(kind));
-  const stall = (heldUp) => game.feed({ type: 'held-up', key: game.state().current.key, heldUp });
+  const stall = (heldUp) => game.dispatch({ type: 'held-up', key: game.state().current.key, heldUp });
   return { ...game, alerts, stall, report: () => statusReportOf(game.state()) };
 };
 

@@ -51,9 +51,9 @@ const answerHold = (game: SiteDriver): void => {
   const key = countKey(game.state());
   const { approval: no, calledAt } = game.record().heldRollback ?? {};
   const loss = { tables: [{ name: 'stock' }], unknown: [] };
-  if (key) game.feed({ type: 'counted', result: { type: 'answered', key, answer: { loss } } });
+  if (key) game.dispatch({ type: 'counted', result: { type: 'answered', key, answer: { loss } } });
   else if (no && game.now() >= calledAt + minute)
-    game.feed({ type: 'approval', outcome: { no, state: 'executing' } });
+    game.dispatch({ type: 'approval', outcome: { no, state: 'executing' } });
 };
 
 /** No snapshot is restored over what users may have written, unless it was backed up and counted after they left. */

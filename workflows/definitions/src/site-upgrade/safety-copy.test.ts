@@ -69,8 +69,11 @@ test('a signed loss is never discarded automatically without its copy', () => {
   const site = play({ plan: planWith({ onFailure: 'restore' }) });
   site.start();
   site.say('rollback', { reason: 'slow', now: true });
-  site.feed({ type: 'counted', result: { type: 'failed', key: countKey(site.state()), reason: 'x' } });
-  site.feed({ type: 'approval', outcome: { no: site.record().heldRollback.approval, state: 'executing' } });
+  site.dispatch({ type: 'counted', result: { type: 'failed', key: countKey(site.state()), reason: 'x' } });
+  site.dispatch({
+    type: 'approval',
+    outcome: { no: site.record().heldRollback.approval, state: 'executing' },
+  });
   site.run(script({ 'site.copy': failed }));
   expect([site.names().at(-1), site.record().state]).toEqual(['site.copy', 'blocked']);
 });

@@ -12,9 +12,9 @@ const begun = () => {
   const key = game.state().current?.key ?? '';
   const told = (heldUp?: Omit<Stall, 'since'>, of = key) => {
     // Simulates a completed flush.
-    game.feed({ type: 'flushing' });
-    game.feed({ type: 'flushed', seq: game.record().seq });
-    game.feed({ type: 'held-up', key: of, ...(heldUp ? { heldUp } : {}) });
+    game.dispatch({ type: 'flushing' });
+    game.dispatch({ type: 'flushed', seq: game.record().seq });
+    game.dispatch({ type: 'held-up', key: of, ...(heldUp ? { heldUp } : {}) });
     return { heldUp: game.record().heldUp, isWritten: game.state().reflush };
   };
   return { ...game, told, key };
@@ -43,8 +43,8 @@ test.each([
   [refused, 'connection refused'],
   [other, /Upgrade U-7 is running at acme-shanghai and must end there first\./],
 ])('once its time is over, what held it up is what people read', (heldUp, reason) => {
-  const { told, key, feed, record } = begun();
+  const { told, key, dispatch, record } = begun();
   told(heldUp);
-  feed({ type: 'failed', key, reason: 'Not enough time to schedule next retry' });
+  dispatch({ type: 'failed', key, reason: 'Not enough time to schedule next retry' });
   expect(record().blockers).toMatchObject([{ reason: expect.stringMatching(reason) }]);
 });

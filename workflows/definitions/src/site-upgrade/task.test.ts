@@ -6,7 +6,7 @@ import { opening } from '@perennial/domain/upgrade/testing/a-site';
 import { expect, test } from 'vitest';
 import { isDown, upgradeActions } from './actions.ts';
 import { withCheckpoint } from './checkpoint.ts';
-import { detailsOf } from './details.ts';
+import { currentDetails } from './details.ts';
 import { countKey } from './hold.ts';
 import { always, lead, minute, play } from './testing/play.ts';
 import { windowNeededMs } from './time.ts';
@@ -67,7 +67,7 @@ test('silence reminds, escalates and passes the turn-back point, but neither suc
   expect(s.kinds()).toContain('task-escalated');
   expect(s.kinds().filter((kind) => kind === 'turn-back-escalated')).toHaveLength(1);
   expect([s.record().task.action, s.record().rollback]).toEqual(['run install', undefined]);
-  expect(detailsOf(s.state(), 0, { locale: 'en', offsets: [[0, 0]] })).toMatch(
+  expect(currentDetails(s.state(), 0, { locale: 'en', offsets: [[0, 0]] })).toMatch(
     /Waiting for a person.*run install/,
   );
   report(s);

@@ -37,14 +37,14 @@ test('it waits for its first window, and begins when that opens', () => {
   const schedule = nights('22:00', '04:00');
   const game = play({ schedule });
   game.order({ name: 'begin' });
-  game.feed({ type: 'flushing' });
+  game.dispatch({ type: 'flushing' });
   game.run(undefined, () => game.state().asking === undefined);
   expect(game.record()).toMatchObject({ state: 'waiting', window: { from: saturday } });
   // The window must be flushed even if a write is in progress: no other event occurs before it opens.
-  game.feed({ type: 'flushed', seq: game.record().seq });
+  game.dispatch({ type: 'flushed', seq: game.record().seq });
   expect(game.state().reflush).toBe(true);
-  game.feed({ type: 'flushing' });
-  game.feed({ type: 'flushed', seq: game.record().seq });
+  game.dispatch({ type: 'flushing' });
+  game.dispatch({ type: 'flushed', seq: game.record().seq });
   expect(game.state().reflush).toBe(false);
   game.run();
   expect(game.did[0]?.from).toBe(saturday);
@@ -91,8 +91,8 @@ test('removing a freeze lets a waiting site start automatically', () => {
   game.run(undefined, () => game.state().asking === undefined);
   expect(game.record().state).toBe('waiting');
   const { window, seq } = game.record();
-  game.feed({ type: 'flushing' });
-  game.feed({ type: 'flushed', seq });
+  game.dispatch({ type: 'flushing' });
+  game.dispatch({ type: 'flushed', seq });
   game.wait(day);
   // The lookup finds no earlier window, so nothing is flushed.
   game.run(undefined, () => game.state().asking === undefined);

@@ -23,8 +23,8 @@ import { handleCommands } from '../flow/handle-commands.ts';
 import { workTracker } from '../flow/work-tracker.ts';
 import { type Action, nextAction } from './actions.ts';
 import { refusalOf } from './allow.ts';
-import { apply, begin } from './apply.ts';
-import { attributesOf } from './attributes.ts';
+import { apply, initialState } from './apply.ts';
+import { searchAttributes } from './attributes.ts';
 import { withCheckpoint } from './checkpoint.ts';
 import {
   heldUpSignal,
@@ -36,7 +36,7 @@ import {
   type StallReport,
 } from './contract.ts';
 import { nextDeadline } from './deadlines.ts';
-import { detailsOf } from './details.ts';
+import { currentDetails } from './details.ts';
 import { holdWork } from './hold-work.ts';
 import { parentReporter, reportSlot } from './parent-reporter.ts';
 import { recordsOf } from './records.ts';
@@ -84,12 +84,12 @@ const withPatches = (state: WorkflowState): WorkflowState =>
   guardingRepeats(watchingDowntime(endingByVersion(withSafetyCopy(guarded(state)))));
 
 export const siteUpgrade = (input: SiteUpgradeInput, ...parts: Part[]): Promise<SiteUpgradeResult> => {
-  const outside = CancellationScope.current();
+  const rootScope = CancellationScope.current();
   // Cancellation is handled as an abort, so that users are not left offline.
-  return CancellationScope.nonCancellable(() => run(joined(input, parts), outside));
+  return CancellationScope.nonCancellable(() => run(joined(input, parts), rootScope));
 };
 
-const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise<SiteUpgradeResult> => {
+const run = async (input: SiteUpgradeInput, rootScope: CancellationScope): Promise<SiteUpgradeResult> => {
   const { tenant, upgrade, site, parent, isFree, order } = input;
   const { workflowId, firstExecutionRunId, taskQueue } = workflowInfo();
   const records = recordsOf(input);
@@ -100,13 +100,13 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
     code: 'upgrade.refused',
     refusals: siteRefusals,
     state: () => loop?.state(),
-    take: (command) => loop?.feed({ type: 'command', command }),
+    dispatch: (command) => loop?.dispatch({ type: 'command', command }),
     refusalOf,
   });
 
   const begun =
     input.carried ??
-    begin(
+    initialState(
       {
         ...(await records.openSite({ tenant, upgrade, site })),
         isFree,
@@ -115,17 +115,17 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
       { id: workflowId, runId: firstExecutionRunId },
       Date.now(),
     );
-  const { state, feed, wake, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {
+  const { state, dispatch, wake, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {
     apply: (before, what, now) => apply(isFlush(what) ? before : withPatches(before), what, now),
     nextDeadline,
-    details: detailsOf,
-    attributes: attributesOf,
+    details: currentDetails,
+    attributes: searchAttributes,
     name: `${upgrade} ${site}`,
     historyLimit: 700,
     keepsTimer: true,
     attributesEveryMs: 30_000,
   });
-  loop = { state, feed, wake, runLoop };
+  loop = { state, dispatch, wake, runLoop };
   const told = parentReporter({
     parent: parent.workflowId,
     what: () => statusReportOf(state()),
@@ -134,31 +134,31 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
   });
   const obey = (one: SiteOrder): void => {
     if (one.name === 'report' && state().called) told.repeat();
-    feed({ type: 'order', order: one });
+    dispatch({ type: 'order', order: one });
   };
   if (order && !input.carried) obey(order);
-  outside.cancelRequested.catch(() =>
+  rootScope.cancelRequested.catch(() =>
     obey({ name: 'abort', by: system, reason: english('run.cancelledInTemporal') }),
   );
   setHandler(defineSignal<[SiteOrder]>(orderSignal), obey);
-  setHandler(defineSignal<[StallReport]>(heldUpSignal), (told) => feed({ type: 'held-up', ...told }));
-  setHandler(defineSignal<[Outcome]>(outcomeSignal), (outcome) => feed({ type: 'approval', outcome }));
-  setHandler(defineSignal(reflushSignal), () => feed({ type: 'reflush' }));
+  setHandler(defineSignal<[StallReport]>(heldUpSignal), (told) => dispatch({ type: 'held-up', ...told }));
+  setHandler(defineSignal<[Outcome]>(outcomeSignal), (outcome) => dispatch({ type: 'approval', outcome }));
+  setHandler(defineSignal(reflushSignal), () => dispatch({ type: 'reflush' }));
   setHandler(defineQuery<SiteUpgrade>(recordQuery), () => withCheckpoint(state()));
 
   const io = taskQueue.replace(/-flow$/, '-io');
   const actions = workTracker(
     (work: { key: string; deed: Action; current: Current }) =>
       runAction(state(), work.deed, work.current, io),
-    feed,
+    dispatch,
     answerIn,
   );
   const releases = workTracker(
     ({ key }: { key: string }) => runRelease(state(), key, io),
-    (result) => feed({ type: 'released', result }),
+    (result) => dispatch({ type: 'released', result }),
     answerIn,
   );
-  const held = holdWork({ state, feed, records, io });
+  const held = holdWork({ state, dispatch, records, io });
   const windows = workTracker(
     ({ needMs }: { key: string; needMs: number }) => {
       const { record, extra, terms } = state();
@@ -173,20 +173,20 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
       };
       return records.nextWindow({ ...of, rehearsal: record.wave === 0 });
     },
-    (what) => feed(what.type === 'answered' ? { ...what, type: 'window' } : what),
+    (what) => dispatch(what.type === 'answered' ? { ...what, type: 'window' } : what),
   );
   const end = await runLoop({
-    startDue: (leaving) => {
+    startDue: (isContinuingAsNew) => {
       const { current, asking, release, isResumable, events, reflush } = state();
       const awaitsStore = isResumable && (events.length > 0 || reflush);
       const action = nextAction(state());
       actions.keep(
         current && action && !action.task ? [{ key: current.key, deed: action, current }] : [],
-        !leaving && !awaitsStore,
+        !isContinuingAsNew && !awaitsStore,
       );
-      windows.keep(asking ? [asking] : [], !leaving);
-      releases.keep(release ? [release] : [], !leaving && !awaitsStore);
-      held.startDue(leaving);
+      windows.keep(asking ? [asking] : [], !isContinuingAsNew);
+      releases.keep(release ? [release] : [], !isContinuingAsNew && !awaitsStore);
+      held.startDue(isContinuingAsNew);
       told.startDue();
     },
     idle: () => actions.idle() && windows.idle() && held.idle() && releases.idle() && told.isDone(),
@@ -200,7 +200,8 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
       return hasMoved ? stored.then(() => reportSlot(record)) : stored;
     },
   });
-  if (end === 'full') return continueAsNew<typeof siteUpgrade>(...inParts({ ...input, carried: state() }));
+  if (end === 'history-full')
+    return continueAsNew<typeof siteUpgrade>(...inParts({ ...input, carried: state() }));
   const { outcome } = state().record;
   return { site, ...(outcome === undefined ? {} : { outcome }) };
 };

@@ -28,7 +28,7 @@ const answering =
     ...(!rollback && { verdict: verdicts[name] }),
   });
 const count = (site, loss) =>
-  site.feed({
+  site.dispatch({
     type: 'counted',
     result: { type: 'answered', key: `${site.state().epoch} loss`, answer: { loss } },
   });
@@ -141,7 +141,10 @@ test.each([
   site.start(answering());
   site.say('rollback', { ...reason, now: true });
   count(site, lossOf(10));
-  site.feed({ type: 'approval', outcome: { no: site.record().heldRollback.approval, state: 'executing' } });
+  site.dispatch({
+    type: 'approval',
+    outcome: { no: site.record().heldRollback.approval, state: 'executing' },
+  });
   site.run(({ name }) => ({ loss: lossOf(12), ...(name === failing && { verdict: 'failed' }) }));
   site.say('release-writers', reason);
   site.run(answering());

@@ -56,7 +56,7 @@ export const attachable = ({ terms, record }: TicketState): string[] =>
     .map((p) => p.name);
 
 /** Closing a ticket does not stop a regulatory clock. It must be stopped explicitly, once the report is filed. */
-export const overDuties = (state: TicketState): Refusal | undefined => {
+export const refuseForOpenDuties = (state: TicketState): Refusal | undefined => {
   const duties = openDuties(state);
   return duties.length === 0
     ? undefined
@@ -76,7 +76,7 @@ const personRequired: Refusal = {
   details: {},
 };
 
-const overLimit = ({ record }: TicketState, list: ListName, change: ListChange): Refusal | undefined =>
+const refuseOverLimit = ({ record }: TicketState, list: ListName, change: ListChange): Refusal | undefined =>
   changed(record[list], change).length > listLimits[list]
     ? invalid(
         list === 'links' ? '/ticket' : '/add',
@@ -86,7 +86,7 @@ const overLimit = ({ record }: TicketState, list: ListName, change: ListChange):
     : undefined;
 
 /** A new type must not free a ticket from an approval or a verification that it already owes. */
-const ofRetype = (state: TicketState, type: SelectableType): Refusal | undefined => {
+const validateRetype = (state: TicketState, type: SelectableType): Refusal | undefined => {
   const { record, terms } = state;
   if (type === record.type) return invalid('/type', 'unchanged', msg('ticket.typeUnchanged'));
   if (record.type === 'alert' || (record.run ?? record.fingerprint) !== undefined)
@@ -98,7 +98,7 @@ const ofRetype = (state: TicketState, type: SelectableType): Refusal | undefined
 };
 
 /** A rule may only tag, write internal notes, and assign in a way that ends no clock. */
-const ofRule = (state: TicketState, { name, body }: AnyEnvelope): Refusal | undefined => {
+const validateRuleAction = (state: TicketState, { name, body }: AnyEnvelope): Refusal | undefined => {
   if (name === 'tag' || (name === 'updates' && body.visibility === 'internal')) return undefined;
   if (name !== 'assign') return { code: 'auth.forbidden', ...msg('ticket.ruleForbidden'), details: {} };
   const clock = body.group === undefined ? [] : clocksEndedBy(state, body.group);
@@ -107,12 +107,12 @@ const ofRule = (state: TicketState, { name, body }: AnyEnvelope): Refusal | unde
     : { code: 'auth.forbidden', ...msg('ticket.ruleEndsClock', { clock }), details: {} };
 };
 
-const ofLevel = ({ terms, record }: TicketState, level = record.level): Refusal | undefined =>
+const validateLevel = ({ terms, record }: TicketState, level = record.level): Refusal | undefined =>
   level === record.level || terms.levels[level]
     ? undefined
     : invalid('/level', 'unknown', msg('ticket.noFourthLevel'));
 
-const ofCorrection = (
+const validateCorrection = (
   state: TicketState,
   { move, byRequester, reason: _, ...values }: CommandBodies['correct'],
 ): Refusal | undefined => {
@@ -134,13 +134,17 @@ const ofCorrection = (
     : undefined;
 };
 
-const ofUnseen = ({ lastWriters = [] }: TicketState, actor: Actor, seenSeq?: number): Refusal | undefined =>
+const validateNothingUnseen = (
+  { lastWriters = [] }: TicketState,
+  actor: Actor,
+  seenSeq?: number,
+): Refusal | undefined =>
   seenSeq !== undefined && hasOthersAfter(lastWriters, actor.id, seenSeq)
     ? { code: 'ticket.writtenMeanwhile', ...msg('ticket.writtenMeanwhile'), details: {} }
     : undefined;
 
 /** Preconditions of individual commands, besides the ticket's state. */
-const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefined => {
+const validateCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefined => {
   const { record } = state;
   switch (command.name) {
     case 'acknowledge':
@@ -163,12 +167,12 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
             'required',
             msg('ticket.levelReasonRequired', { from: record.level, to: level }),
           )
-        : ofLevel(state, level);
+        : validateLevel(state, level);
     }
     case 'priority':
       return command.body.level === record.level
         ? invalid('/level', 'unchanged', msg('ticket.levelUnchanged', { level: record.level }))
-        : ofLevel(state, command.body.level);
+        : validateLevel(state, command.body.level);
     case 'propose-fix': {
       if (signedUnder(state) !== undefined && !isPerson(command.actor)) return personRequired;
       const { rollback } = command.body;
@@ -211,7 +215,7 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
       return record.unreadSince === undefined ? illegal(state, msg('ticket.noUnread')) : undefined;
     case 'close':
       return command.body.changeRecord || !lacksChangeRecord(record)
-        ? overDuties(state)
+        ? refuseForOpenDuties(state)
         : missing(state, ['changeRecord'], msg('ticket.changeRecordRequired'));
     case 'alert-ended':
       return record.type === 'alert' ? undefined : illegal(state, msg('ticket.notAlert'));
@@ -247,7 +251,10 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
         ? undefined
         : invalid('/from', 'tooMany', msg('ticket.tooMuchWork', { max: maxWorkEntries }));
     case 'retype':
-      return ofRetype(state, command.body.type) ?? ofUnseen(state, command.actor, command.body.seenSeq);
+      return (
+        validateRetype(state, command.body.type) ??
+        validateNothingUnseen(state, command.actor, command.body.seenSeq)
+      );
     case 'answer':
     case 'respond':
     case 'updates': {
@@ -256,28 +263,28 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
         !isAnswerable({ ...record, needsApproval: approvalDue(state) || undefined })
       )
         return illegal(state, msg('ticket.notAnswerable'));
-      return ofUnseen(state, command.actor, command.body.seenSeq);
+      return validateNothingUnseen(state, command.actor, command.body.seenSeq);
     }
     case 'tag':
-      return overLimit(state, 'tags', command.body);
+      return refuseOverLimit(state, 'tags', command.body);
     case 'watch':
-      return overLimit(state, 'watchers', command.body);
+      return refuseOverLimit(state, 'watchers', command.body);
     case 'cc':
-      return overLimit(state, 'cc', command.body);
+      return refuseOverLimit(state, 'cc', command.body);
     case 'link':
-      return overLimit(state, 'links', { add: [command.body.ticket] });
+      return refuseOverLimit(state, 'links', { add: [command.body.ticket] });
     case 'merge': {
       const { into } = command.body;
       return record.mergedFrom?.includes(into)
         ? invalid('/into', 'merged', msg('ticket.mergeAbsorbed', { into }))
-        : overDuties(state);
+        : refuseForOpenDuties(state);
     }
     case 'set-fields':
       return (command.body.expectedSeq ?? record.seq) === record.seq
         ? undefined
         : { code: 'revision.conflict', ...msg('ticket.changedMeanwhile'), details: {} };
     case 'correct':
-      return ofCorrection(state, command.body);
+      return validateCorrection(state, command.body);
     case 'unlink':
     case 'major-incident':
     case 'absorb':
@@ -309,9 +316,12 @@ export const refusal = (state: TicketState, command: AnyEnvelope): Refusal | und
     command.name === 'log-work' && command.body.source !== undefined && record.state === 'closed';
   if (!isLegal(command.name, record) && !isLateWork)
     return illegal(state, msg('ticket.notAllowedNow', { command: command.name, ticketState: record.state }));
-  return (isRule(command.actor) ? ofRule(state, command) : undefined) ?? ofCommand(state, command);
+  return (
+    (isRule(command.actor) ? validateRuleAction(state, command) : undefined) ??
+    validateCommand(state, command)
+  );
 };
 
 /** A repeated command gets a response, but is not applied again. */
-export const applied = (state: TicketState, command: AnyEnvelope): boolean =>
+export const isApplied = (state: TicketState, command: AnyEnvelope): boolean =>
   state.commandIds.includes(command.id);

@@ -22,7 +22,7 @@ import { handleChecks, handleRollback } from './verification.ts';
 import { applyWrite, isWriteEvent } from './writes.ts';
 
 /** The state a ticket starts from; `record` is what intake stored. */
-export const begin = ({ record, terms }: TicketInput): TicketState => ({
+export const initialState = ({ record, terms }: TicketInput): TicketState => ({
   record,
   terms,
   pauses: [],
@@ -62,34 +62,34 @@ const command = (draft: Draft, envelope: AnyEnvelope, beforePatch = false): void
   syncClocks(state);
 };
 
-const applyChange = (draft: Draft, what: Change): void => {
-  switch (what.type) {
+const applyChange = (draft: Draft, event: Change): void => {
+  switch (event.type) {
     case 'command':
-      command(draft, what.envelope, what.beforePatch);
+      command(draft, event.envelope, event.beforePatch);
       return;
     case 'deadline':
       fireDeadlines(draft);
       return;
     case 'planned':
-      handlePlans(draft, what.requests, what.plans);
+      handlePlans(draft, event.requests, event.plans);
       return;
     case 'checked':
-      handleChecks(draft, what.attempt, what.results);
+      handleChecks(draft, event.attempt, event.results);
       return;
     case 'rolledBack':
-      handleRollback(draft, what.attempt, what.outcome);
+      handleRollback(draft, event.attempt, event.outcome);
       return;
     case 'called':
-      handleCall(draft, what.outcome);
+      handleCall(draft, event.outcome);
       return;
     case 'approvalOpened':
-      handleOpened(draft, what.no);
+      handleOpened(draft, event.no);
       return;
     case 'approvalOutcome':
-      handleOutcome(draft, what.outcome);
+      handleOutcome(draft, event.outcome);
       return;
-    case 'approvalTold':
-      handleSignalSent(draft, what.id);
+    case 'approvalSignalled':
+      handleSignalSent(draft, event.id);
       return;
   }
 };
@@ -101,17 +101,17 @@ const noteChanges = (before: TicketState, after: TicketState): void => {
   if (event && changes.length > 0) event.changes = [...event.changes, ...changes];
 };
 
-export const apply = (before: TicketState, what: ReducerEvent, now: number): TicketState => {
-  if (isWriteEvent(what)) return applyWrite(before, what);
-  if (what.type === 'command' && what.envelope.following)
-    return commandsOf(what.envelope).reduce(
+export const apply = (before: TicketState, event: ReducerEvent, now: number): TicketState => {
+  if (isWriteEvent(event)) return applyWrite(before, event);
+  if (event.type === 'command' && event.envelope.following)
+    return commandsOf(event.envelope).reduce(
       (state, envelope) => apply(state, { type: 'command', envelope }, now),
       before,
     );
   const state = copy(before);
-  const by = what.type === 'command' ? what.envelope : undefined;
+  const by = event.type === 'command' ? event.envelope : undefined;
   const draft = draftOf(state, now, by?.actor ?? systemActor, by?.requestId);
-  applyChange(draft, what);
+  applyChange(draft, event);
   trackPauses(draft, before.record.state, by ? state.lastCommandAt : now);
   endClocks(state, before.record.state);
   const { record } = state;

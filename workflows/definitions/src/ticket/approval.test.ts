@@ -37,10 +37,10 @@ const proposed = (of: Parameters<typeof play>[0] = {}) => {
 const told = (game: ReturnType<typeof play>) =>
   (game.state().wanted.tell ?? []).map(({ no: to, command }) => [to, command.name]);
 const decide = (game: ReturnType<typeof play>, what: Outcome, at = opening + 6) =>
-  game.feed({ type: 'approvalOutcome', outcome: what }, at);
+  game.dispatch({ type: 'approvalOutcome', outcome: what }, at);
 const approved = (of: Parameters<typeof play>[0] = {}) => {
   const game = proposed(of);
-  game.feed({ type: 'approvalOpened', no }, opening + 5);
+  game.dispatch({ type: 'approvalOpened', no }, opening + 5);
   decide(game, outcome('approved'));
   return game;
 };
@@ -53,7 +53,7 @@ test('a proposed fix asks for an approval of its own, by whoever proposed it', (
   });
   expect(game.state().wanted.approval).toEqual({ no, policy: 'two-of-three', author: { id: 'li-wei' } });
   expect(game.record().next).not.toContain('approve');
-  game.feed({ type: 'approvalOpened', no }, opening + 5);
+  game.dispatch({ type: 'approvalOpened', no }, opening + 5);
   expect(game.state().wanted).toEqual({});
 });
 
@@ -87,7 +87,7 @@ test('approved: the ticket goes on, and its first check begins the execution, on
   game.say('verify', first, opening + 7, { actor: verifier });
   expect(told(game)).toEqual([[no, 'begin-execution']]);
   expect(game.state().wanted.tell?.[0]?.command.body).toEqual({ executor: { id: 'mo', name: 'mo' } });
-  game.feed({ type: 'approvalTold', id: `${no}/begin-execution` }, opening + 8);
+  game.dispatch({ type: 'approvalSignalled', id: `${no}/begin-execution` }, opening + 8);
   game.say('verify', checks, opening + 9, { actor: verifier });
   expect(game.record().state).toBe('resolved');
   expect(game.state().wanted).toEqual({});
@@ -118,7 +118,7 @@ test('a key that acts for nobody neither proposes nor verifies what is signed; w
 test('automated checks execute in nobody’s name', () => {
   const game = approved({ context: { automatedChecks: [{ id: 'ping', kind: 'function' }] } });
   const results = [{ kind: 'function' as const, check: 'ping', result: 'pass' as const }];
-  game.feed({ type: 'checked', attempt: 1, results }, opening + 7);
+  game.dispatch({ type: 'checked', attempt: 1, results }, opening + 7);
   expect(game.state().wanted.tell?.[0]?.command.body).toEqual({
     executor: { id: 'perennial', name: 'Perennial' },
   });
@@ -128,7 +128,7 @@ test.each(['rejected', 'expired'] as const)(
   '%s: work goes on, and the next proposal is another approval',
   (state) => {
     const game = proposed();
-    game.feed({ type: 'approvalOpened', no }, opening + 5);
+    game.dispatch({ type: 'approvalOpened', no }, opening + 5);
     decide(game, outcome(state));
     expect(game.record()).toMatchObject({ state: 'in-progress' });
     expect(game.record().changeRecord).toBeUndefined();
@@ -143,7 +143,7 @@ test.each(['rejected', 'expired'] as const)(
 test('an approval decided before its opening is confirmed is not withdrawn', () => {
   const game = proposed();
   decide(game, outcome('approved'));
-  game.feed({ type: 'approvalOpened', no }, opening + 7);
+  game.dispatch({ type: 'approvalOpened', no }, opening + 7);
   expect(game.record().state).toBe('verifying');
   expect(game.state().wanted).toEqual({});
 });
@@ -164,13 +164,13 @@ test('signatures taken back before the first check undo the fix; afterwards they
 
 test('a cancelled ticket withdraws what it waited for, also when it was only being opened', () => {
   const game = proposed();
-  game.feed({ type: 'approvalOpened', no }, opening + 5);
+  game.dispatch({ type: 'approvalOpened', no }, opening + 5);
   game.say('cancel', { reason: 'twice' }, opening + 6);
   expect(told(game)).toEqual([[no, 'withdraw']]);
   const early = proposed();
   early.say('cancel', { reason: 'twice' }, opening + 5);
   expect(told(early)).toEqual([]);
-  early.feed({ type: 'approvalOpened', no }, opening + 6);
+  early.dispatch({ type: 'approvalOpened', no }, opening + 6);
   expect(told(early)).toEqual([[no, 'withdraw']]);
   decide(early, outcome('approved'), opening + 7);
   expect(early.record().state).toBe('cancelled');
@@ -200,7 +200,8 @@ test('in any command order, a fix is applied only under its own approval', () =>
         now += 1_000;
         const { state: before, fix } = game.record();
         if ('say' in one) game.say(one.say, bodies[one.say], now, { actor: { ...lead, id: one.by } });
-        else if ('opened' in one) game.feed({ type: 'approvalOpened', no: `T-1001.fix.${one.opened}` }, now);
+        else if ('opened' in one)
+          game.dispatch({ type: 'approvalOpened', no: `T-1001.fix.${one.opened}` }, now);
         else decide(game, outcome(one.state, { no: `T-1001.fix.${one.attempt}` }), now);
         const { record, wanted } = game.state();
         expect(JSON.parse(JSON.stringify(game.state()))).toEqual(game.state());

@@ -29,7 +29,7 @@ export const attributesOf = (record: TicketRecord): SearchAttributes => {
 const minIntervalMs = 30_000;
 
 /** Updates the search attributes at once, or at the end of the minimum interval if they were updated recently. */
-export const shownAttributes = (first: TicketRecord, startedAt: number) => {
+export const attributeWriter = (first: TicketRecord, startedAt: number) => {
   let text = JSON.stringify(attributesOf(first));
   let sla = slaState(first);
   let writtenAt = startedAt;
@@ -49,7 +49,7 @@ export const shownAttributes = (first: TicketRecord, startedAt: number) => {
       const isNewlyBroken = sla !== 'breached' && slaState(record) === 'breached';
       if (now >= writtenAt + minIntervalMs || isNewlyBroken) write(record, now);
     },
-    nextTurn: (record: TicketRecord): Deadline | undefined =>
+    nextUpdate: (record: TicketRecord): Deadline | undefined =>
       JSON.stringify(attributesOf(record)) === text
         ? undefined
         : { at: writtenAt + minIntervalMs, label: 'show in lists' },

@@ -174,7 +174,7 @@ test('BEH-17: nobody is called for a ticket that was cancelled while somebody wa
   if (!call) throw new Error('a step was due');
   game.say('cancel', { reason: 'opened twice' }, opening + 31 * minute);
   const outcome = { ...call, called: ['chen-jie'], passedOver: [] };
-  game.feed({ type: 'called', outcome }, opening + 32 * minute);
+  game.dispatch({ type: 'called', outcome }, opening + 32 * minute);
   expect(fired(game)).toEqual(['clock-warning']);
 });
 

@@ -27,7 +27,7 @@ test('a move to a module with slower targets keeps an earlier breach', () => {
 
 test('a command from before the patch replays as it ran', () => {
   const game = play({ terms: within(hour, 1) }).until(later);
-  game.feed(
+  game.dispatch(
     { type: 'command', envelope: aCommand('retarget', change, { receivedAt: later }), beforePatch: true },
     later,
   );

@@ -43,8 +43,8 @@ test('a response a millisecond later is late by a millisecond, whoever notices f
 
 test('warnings and breach each fire once, with the instants they belong to, however late they are noticed', () => {
   const game = play();
-  game.feed({ type: 'deadline' }, opening + 5 * hour);
-  game.feed({ type: 'deadline' }, opening + 6 * hour);
+  game.dispatch({ type: 'deadline' }, opening + 5 * hour);
+  game.dispatch({ type: 'deadline' }, opening + 6 * hour);
   const fired = game.state().events.filter((e) => e.kind !== 'escalated');
   // Deadlines handled hours late all fire, each with its own due time.
   expect(fired.map((e) => [e.kind, e.at, e.notedAt])).toEqual([

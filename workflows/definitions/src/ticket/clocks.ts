@@ -12,7 +12,7 @@ const stopAtEnd = ({ breachedAt, kind }: Clock, { record, stoppedAt }: TicketSta
   return at === undefined || breachedAt === undefined ? undefined : Math.max(at, breachedAt + 1);
 };
 
-export const markClock = (state: TicketState, name: string, cause?: Cause): void => {
+export const markForReplanning = (state: TicketState, name: string, cause?: Cause): void => {
   const listed = state.toPlan.find((p) => p.name === name);
   if (!listed) state.toPlan.push(cause ? { name, cause } : { name });
   else if (cause && !listed.cause) listed.cause = cause;
@@ -54,7 +54,7 @@ export const syncClocks = (state: TicketState, cause?: Cause): void => {
     if (stoppedAt === clock.stoppedAt && JSON.stringify(pauses) === JSON.stringify(clock.pauses)) continue;
     const { stoppedAt: _, ...rest } = clock;
     putClock(state, { ...rest, pauses, ...(stoppedAt === undefined ? {} : { stoppedAt }) });
-    markClock(state, clock.name, cause);
+    markForReplanning(state, clock.name, cause);
   }
 };
 

@@ -16,7 +16,7 @@ export type Deadline = { at: number; label: string };
 export const earlier = (a: Deadline | undefined, b: Deadline | undefined): Deadline | undefined =>
   a && b ? (b.at < a.at ? b : a) : (a ?? b);
 
-const closing = ({ record, terms, recordAskedFor }: TicketState): Deadline[] => {
+const autoCloseDeadline = ({ record, terms, recordAskedFor }: TicketState): Deadline[] => {
   const { resolvedAt } = record.milestones;
   if (record.state !== 'resolved' || resolvedAt === undefined || recordAskedFor === resolvedAt) return [];
   if (record.unreadSince !== undefined) return [];
@@ -28,14 +28,14 @@ const closing = ({ record, terms, recordAskedFor }: TicketState): Deadline[] => 
   ];
 };
 
-const archiving = ({ record, terms }: TicketState): Deadline[] => {
+const archiveDeadline = ({ record, terms }: TicketState): Deadline[] => {
   const { closedAt, cancelledAt, archivedAt } = record.milestones;
   const endedAt = record.state === 'closed' ? closedAt : cancelledAt;
   if (endedAt === undefined || archivedAt !== undefined) return [];
   return [{ at: endedAt + terms.reopenWithinMs, label: 'reopen period ends' }];
 };
 
-const resuming = ({ record: { state, hold } }: TicketState): Deadline[] =>
+const holdDeadline = ({ record: { state, hold } }: TicketState): Deadline[] =>
   state === 'waiting' && hold?.until !== undefined
     ? [{ at: hold.until, label: 'maintenance window ends' }]
     : [];
@@ -48,7 +48,7 @@ const labelOf = (clock: Clock, at: number): string =>
       : 'escalation';
 
 /** A ticket that has ended does not escalate. */
-const ofClocks = (state: TicketState): Deadline[] =>
+const clockDeadlines = (state: TicketState): Deadline[] =>
   isEnded(state.record.state)
     ? []
     : state.record.clocks.flatMap((clock) => {
@@ -60,9 +60,12 @@ const ofClocks = (state: TicketState): Deadline[] =>
 
 /** The next deadline; the label names the timer in Temporal UI. */
 export const nextDeadline = (state: TicketState): Deadline | undefined =>
-  [...ofClocks(state), ...resuming(state), ...closing(state), ...archiving(state)].sort(
-    (a, b) => a.at - b.at,
-  )[0];
+  [
+    ...clockDeadlines(state),
+    ...holdDeadline(state),
+    ...autoCloseDeadline(state),
+    ...archiveDeadline(state),
+  ].sort((a, b) => a.at - b.at)[0];
 
 const isDue = (clock: Clock, now: number): boolean =>
   clock.dueAt !== null &&
@@ -72,7 +75,7 @@ const isDue = (clock: Clock, now: number): boolean =>
   (clock.state === 'running' || clock.state === 'paused');
 
 /** An activity finds the recipient, because on-call rotas and quiet hours change over time. */
-const callSteps = ({ state, now }: Draft, clock: Clock): void => {
+const queueEscalations = ({ state, now }: Draft, clock: Clock): void => {
   for (const { index, at } of stepsDue(clock, now)) {
     const step = clock.steps[index];
     if (step) fire(clock, step, at);
@@ -93,7 +96,7 @@ const fireClocks = (draft: Draft): void => {
     }
     if (isDue(clock, draft.now)) clockDue(draft, clock);
   }
-  for (const clock of draft.state.record.clocks) callSteps(draft, clock);
+  for (const clock of draft.state.record.clocks) queueEscalations(draft, clock);
 };
 
 /** Records the breaches that are due, without warnings and escalation steps. */
@@ -108,9 +111,10 @@ const archive = (draft: Draft, at: number): void => {
 
 /** Fires everything that is due at `now` once, each stamped with its own due time. */
 export const fireDeadlines = (draft: Draft): void => {
-  for (const { at } of resuming(draft.state))
+  for (const { at } of holdDeadline(draft.state))
     if (at <= draft.now) endHold(draft, Math.max(at, draft.state.lastCommandAt));
   if (!isEnded(draft.state.record.state)) fireClocks(draft);
-  for (const { at } of closing(draft.state)) if (at <= draft.now) closeUnlessOwed(draft, at, 'silence');
-  for (const { at } of archiving(draft.state)) if (at <= draft.now) archive(draft, at);
+  for (const { at } of autoCloseDeadline(draft.state))
+    if (at <= draft.now) closeUnlessOwed(draft, at, 'silence');
+  for (const { at } of archiveDeadline(draft.state)) if (at <= draft.now) archive(draft, at);
 };

@@ -80,7 +80,7 @@ const taskOf = (w: DetailsWriter, record: TicketRecord): Row => {
   );
 };
 
-export const detailsOf = (record: TicketRecord, display: Display): string => {
+export const currentDetails = (record: TicketRecord, display: Display): string => {
   const w = detailsWriter(display);
   const { t } = w;
   const { no, level, customer, title, context, assignee, group } = record;

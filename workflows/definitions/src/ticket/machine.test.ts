@@ -125,7 +125,7 @@ test('all three kinds of check have to pass, and one that could not be run is no
     },
     opening + 5,
   );
-  game.feed(
+  game.dispatch(
     { type: 'checked', attempt: 1, results: [{ kind: 'function', check: 'ping', result: 'inconclusive' }] },
     opening + 6,
   );
@@ -139,7 +139,10 @@ test('results of an earlier attempt say nothing about this one', () => {
   game.say('propose-fix', { summary: 'first' }, opening + 4);
   game.say('verify', { checks: [{ kind: 'data', result: 'fail' }] }, opening + 5);
   game.say('propose-fix', { summary: 'second' }, opening + 6);
-  game.feed({ type: 'checked', attempt: 1, results: [{ kind: 'function', result: 'pass' }] }, opening + 7);
+  game.dispatch(
+    { type: 'checked', attempt: 1, results: [{ kind: 'function', result: 'pass' }] },
+    opening + 7,
+  );
   expect(game.record().fix).toMatchObject({ attempt: 2, checks: [] });
 });
 
@@ -166,7 +169,7 @@ test("an automated rollback that fails becomes a person's task", () => {
   game.say('propose-fix', { summary: 'x', rollback: { step: 'restore' } }, opening + 4);
   game.say('verify', { checks: [{ kind: 'data', result: 'fail' }] }, opening + 5);
   expect(game.state().wanted.rollback).toEqual({ attempt: 1, step: 'restore' });
-  game.feed({ type: 'rolledBack', attempt: 1, outcome: { failed: 'no space left' } }, opening + 6);
+  game.dispatch({ type: 'rolledBack', attempt: 1, outcome: { failed: 'no space left' } }, opening + 6);
   expect(game.record().pendingRollback?.instructions).toContain('no space left');
 });
 

@@ -2,7 +2,7 @@
 
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { PlanRequest, PlanResult } from '@perennial/domain/sla/rules';
-import { apply, begin } from './apply.ts';
+import { apply, initialState } from './apply.ts';
 import type { TicketInput } from './contract.ts';
 import { nextDeadline } from './deadlines.ts';
 import { planRequestsOf } from './settle-clocks.ts';
@@ -12,7 +12,7 @@ export type Past = {
   state: () => TicketState;
   /** The time of the latest event. */
   latest: () => number;
-  feed: (what: ReducerEvent, now: number) => void;
+  dispatch: (what: ReducerEvent, now: number) => void;
   /** Advances time. Each deadline fires when it is reached, and overdue ones fire at once. */
   until: (now: number) => void;
   /** Resolves every due escalation step to the given people, or to nobody. */
@@ -25,12 +25,12 @@ export type Past = {
 
 /** `planClocks` returns plans in the order of the requests, as the activity does. */
 export const pastOf = (input: TicketInput, planClocks: (requests: PlanRequest[]) => PlanResult[]): Past => {
-  let state = begin(input);
+  let state = initialState(input);
   let latest = input.record.openedAt;
   const past: Past = {
     state: () => state,
     latest: () => latest,
-    feed: (what, now) => {
+    dispatch: (what, now) => {
       latest = Math.max(latest, now);
       state = apply(state, what, now);
       while (state.toPlan.length > 0) {
@@ -40,12 +40,12 @@ export const pastOf = (input: TicketInput, planClocks: (requests: PlanRequest[])
     },
     until: (now) => {
       for (let next = nextDeadline(state); next && next.at <= now; next = nextDeadline(state))
-        past.feed({ type: 'deadline' }, Math.max(next.at, latest));
+        past.dispatch({ type: 'deadline' }, Math.max(next.at, latest));
     },
     answerCalls: (now, called, seen) => {
       for (let [call] = state.wanted.calls ?? []; call; [call] = state.wanted.calls ?? []) {
         seen?.(call);
-        past.feed({ type: 'called', outcome: { ...call, called, passedOver: [] } }, now);
+        past.dispatch({ type: 'called', outcome: { ...call, called, passedOver: [] } }, now);
       }
     },
   };

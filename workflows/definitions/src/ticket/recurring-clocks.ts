@@ -3,7 +3,7 @@ import { termsOfLevel } from '@perennial/domain/contract/rules';
 import { beginClock, type Cause, restartClock } from '@perennial/domain/sla/clock/rules';
 import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
 import { policyRefOf } from '@perennial/domain/sla/policy/start/rules';
-import { causeOf, clockNamed, isLive, markClock, putClock } from './clocks.ts';
+import { causeOf, clockNamed, isLive, markForReplanning, putClock } from './clocks.ts';
 import type { Draft } from './draft.ts';
 
 const reminder = (everyMs: number): ClockPolicy => ({
@@ -23,7 +23,7 @@ const restart = (draft: Draft, policy: ClockPolicy, since: number, cause: Cause)
   const old = clockNamed(state, policy.name);
   const fresh = beginClock(policy, state.record.level, since, policyRefOf(state.terms));
   putClock(state, old ? restartClock(old, fresh) : fresh);
-  markClock(state, policy.name, old ? cause : undefined);
+  markForReplanning(state, policy.name, old ? cause : undefined);
 };
 
 /** Starts or restarts the clock for the next public update, or removes it if the level has none. */

@@ -6,7 +6,7 @@ import { pausesInTimeline } from '@perennial/domain/sla/course/rules';
 import type { Pause } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { workStateOf } from '@perennial/domain/ticket/rules';
-import { begin } from './apply.ts';
+import { initialState } from './apply.ts';
 import { isLive } from './clocks.ts';
 import { lastWritersAfter } from './last-writers.ts';
 import type { StepCall, TicketState } from './state.ts';
@@ -66,7 +66,7 @@ export const resumeState = ({ record, terms, events, hasApproval }: Stored): Tic
   // A reset under an earlier release could leave the timeline ahead of the record.
   const seq = Math.max(record.seq, events.at(-1)?.seq ?? 0);
   return {
-    ...begin({ record: { ...record, seq }, terms }),
+    ...initialState({ record: { ...record, seq }, terms }),
     ...(lastWriters.length > 0 ? { lastWriters } : {}),
     pauses: pausesOf(record, events),
     wanted: { ...(approval ? { approval } : wantedOf(record)), ...(calls.length > 0 && { calls }) },

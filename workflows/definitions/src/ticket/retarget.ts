@@ -11,7 +11,7 @@ import {
   clockNamed,
   isLive,
   isMissed,
-  markClock,
+  markForReplanning,
   putClock,
   syncClocks,
 } from './clocks.ts';
@@ -32,7 +32,7 @@ const begin = (draft: Draft, policy: ClockPolicy, startedAt: number, at: number)
   const old = clockNamed(state, policy.name);
   const fresh = beginClock(policy, state.record.level, startedAt, policyRefOf(state.terms));
   putClock(state, old ? restartClock(old, fresh) : fresh);
-  markClock(state, policy.name, old ? causeOf(draft, 'attached', at) : undefined);
+  markForReplanning(state, policy.name, old ? causeOf(draft, 'attached', at) : undefined);
 };
 
 /** A group's OLA applies only while the ticket is assigned to that group. */
@@ -57,7 +57,7 @@ export const retargetClocks = (draft: Draft, cause: Cause, keepsUntil = cause.at
     if (old?.stoppedAt !== undefined && cause.reason !== 'releveled') continue;
     if (old) {
       putClock(state, retargetClock(old, policy, level, policyRefOf(state.terms)));
-      markClock(state, policy.name, cause);
+      markForReplanning(state, policy.name, cause);
     } else if (startsWith(policy, group)) begin(draft, policy, startOf(policy, state, cause.at), cause.at);
   }
   syncUpdateClock(draft, state.record.milestones.lastPublicUpdateAt, cause);
@@ -81,7 +81,7 @@ export const catchUp = (draft: Draft, cause: Cause): void => {
       continue;
     }
     putClock(state, retargetClock(clock, policy, level, policyRefOf(state.terms)));
-    markClock(state, policy.name, cause);
+    markForReplanning(state, policy.name, cause);
   }
 };
 

@@ -48,7 +48,7 @@ const breach = (draft: Draft, clock: Clock, dueAt: number): void => {
 };
 
 /** For a clock that restarts with each message, counts each finished wait and keeps the longest. */
-const exchanged = (before: Clock, clock: Clock): Clock => {
+const withExchangeCounted = (before: Clock, clock: Clock): Clock => {
   const { stoppedAt, exchanges = { count: 0, worstMs: 0 } } = clock;
   if (clock.goal !== 'next-response' || stoppedAt === undefined || before.asOf === stoppedAt) return clock;
   const worstMs = Math.max(exchanges.worstMs, clock.elapsedMs);
@@ -89,7 +89,12 @@ export const handlePlans = (draft: Draft, requests: PlanRequest[], plans: PlanRe
     if (!clock || !pending || !matchesRequest(requests[i], clock)) continue;
     state.toPlan = state.toPlan.filter((p) => p !== pending);
     const judgedAt = now < copyingUntil(state) ? state.lastCommandAt : now;
-    report(draft, exchanged(clock, planned(clock, plan, now, pending.cause)), judgedAt, pending.cause);
+    report(
+      draft,
+      withExchangeCounted(clock, planned(clock, plan, now, pending.cause)),
+      judgedAt,
+      pending.cause,
+    );
   }
 };
 

@@ -74,7 +74,7 @@ export type ReducerEvent =
   | { type: 'called'; outcome: CallOutcome }
   | { type: 'approvalOpened'; no: string }
   | { type: 'approvalOutcome'; outcome: Outcome }
-  | { type: 'approvalTold'; id: string }
+  | { type: 'approvalSignalled'; id: string }
   | WriteEvent;
 
 /** Events that track writes to the store and leave the ticket unchanged. */

@@ -78,7 +78,7 @@ test('a step nobody can take moves on at once to the next one, which is not take
   const [call] = wanted(game);
   if (!call) throw new Error('a step was due');
   const passedOver = ['rota night: nobody'];
-  game.feed({ type: 'called', outcome: { ...call, called: [], passedOver } }, opening + hour + 1_000);
+  game.dispatch({ type: 'called', outcome: { ...call, called: [], passedOver } }, opening + hour + 1_000);
   expect(events(game, 'escalation-skipped')).toMatchObject([{ data: { index: 0, passedOver } }]);
   expect(wanted(game)).toEqual([{ clock: 'response', index: 1, at: opening + hour + 1_000 }]);
   game.answerCalls(opening + hour + 1_000);

@@ -27,7 +27,7 @@ const passed = (fix: Fix, kind: CheckKind): boolean => {
 };
 
 /** Kinds of check the fix still lacks. */
-export const lacking = (fix: Fix | undefined): CheckKind[] =>
+export const missingChecks = (fix: Fix | undefined): CheckKind[] =>
   checkKinds.filter((kind) => fix === undefined || !passed(fix, kind));
 
 export const concludeChecks = (draft: Draft, at: number): void => {
@@ -47,7 +47,7 @@ export const concludeChecks = (draft: Draft, at: number): void => {
     beginRollback(draft, fix, at);
     return;
   }
-  if (wanted.checks || lacking(fix).length > 0) return;
+  if (wanted.checks || missingChecks(fix).length > 0) return;
   record.state = 'resolved';
   record.milestones.resolvedAt = at;
   draft.emit({ kind: 'resolved', at, data: { attempt: fix.attempt, summary: fix.summary } });
@@ -75,7 +75,7 @@ const requestRollback = (draft: Draft, instructions: string, at: number): void =
 };
 
 /** The change record described a fix that was rolled back. */
-export const forgetRecord = ({ state }: Draft): void => {
+export const clearChangeRecord = ({ state }: Draft): void => {
   delete state.record.changeRecord;
   delete state.record.milestones.recordedAt;
 };
@@ -83,7 +83,7 @@ export const forgetRecord = ({ state }: Draft): void => {
 export const backToWork = (draft: Draft): void => {
   const { record } = draft.state;
   delete record.pendingRollback;
-  forgetRecord(draft);
+  clearChangeRecord(draft);
   record.state = 'in-progress';
 };
 

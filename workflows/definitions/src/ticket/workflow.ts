@@ -1,4 +1,20 @@
-/** One ticket, from its opening to the end of its reopen period. The rules are in the reducer, `apply.ts`. */
+/**
+ * One ticket, from its opening to the end of its reopen period. workflows/README.md has its state diagram.
+ *
+ * Intake stores the ticket with its first SLA deadlines, and then starts this workflow. Agents triage it, respond, propose
+ * a fix and verify it. Each of these commands is an update, which a validator refuses if the ticket's state forbids it.
+ *
+ * One timer waits for the nearest deadline. By default a clock warns at 50 % and 80 % of its target. At 100 % it records a
+ * breach and escalates: to the people of the contract's escalation steps, or else to the group's lead and then the manager.
+ * A breach does not change the ticket's state.
+ *
+ * A fix that needs signatures starts an `approval` child workflow. Once the fix is approved, it is verified by function,
+ * data and regression checks. A failed check rolls it back and returns the ticket to `in-progress`. If all pass, the ticket
+ * is resolved. It closes when the customer accepts, or by itself after the contract's period.
+ *
+ * All rules are in a pure reducer, `apply.ts`. Commands, deadlines and the results of activities are dispatched to it as
+ * events. The loop below does the work that the resulting state asks for.
+ */
 
 import { type Display, defaultDisplay, describedAs } from '@perennial/domain/flow/display/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
@@ -12,11 +28,11 @@ import {
   workflowInfo,
 } from '@temporalio/workflow';
 import { timerOptions } from '../flow/deadline-name.ts';
-import { begin } from './apply.ts';
-import { shownAttributes } from './attributes.ts';
+import { initialState } from './apply.ts';
+import { attributeWriter } from './attributes.ts';
 import type { TicketInput } from './contract.ts';
 import { earlier, nextDeadline } from './deadlines.ts';
-import { detailsOf } from './details.ts';
+import { currentDetails } from './details.ts';
 import { backgroundTasks } from './run/background.ts';
 import { setHandlers } from './run/handlers.ts';
 import { Machine } from './run/machine.ts';
@@ -32,27 +48,35 @@ const historyLimit = 1_500;
 
 export async function ticket(input: TicketInput): Promise<TicketRecord> {
   const { display = defaultDisplay } = input;
-  const machine = new Machine(input.carried ?? begin(input));
+  const machine = new Machine(input.carried ?? initialState(input));
   const { no } = machine.state.record;
-  const attributes = shownAttributes(machine.state.record, Date.now());
+  const attributes = attributeWriter(machine.state.record, Date.now());
+
+  // Commands, and the outcomes of approvals, can arrive from here on.
   setHandlers(machine);
+
   const activities = activitiesFor(() => machine.state.record);
   const wakeUps = wakeUpSpreader(activities);
   const tasks = backgroundTasks(machine, activities, display);
   const timer = deadlineTimer(machine, (label) => timerOptions(no, label, display));
   CancellationScope.current().cancelRequested.catch((e: unknown) => machine.fail(e));
-  setCurrentDetails(detailsOf(machine.state.record, display));
+  setCurrentDetails(currentDetails(machine.state.record, display));
 
   for (;;) {
     machine.changed = false;
     if (machine.failure) throw machine.failure;
+
+    // Record the warnings, breaches and escalations that are due.
     const due = nextDeadline(machine.state);
     if (due && due.at <= Date.now()) machine.dispatch({ type: 'deadline' });
+
+    // Checks, rollbacks and approvals run beside the loop, so that they delay no deadline.
     tasks.start();
     const { state } = machine;
     attributes.writeIfDue(state.record, Date.now());
     const shouldContinueAsNew = isHistoryLong() && tasks.isIdle();
 
+    // Do the first of these that applies, and then look at the state again.
     if (state.toPlan.length > 0) await planClocks(machine, activities);
     else if (machine.needsFlush()) await flush(machine, activities, display);
     else if (isArchived(state.record) && !tasks.isOpeningApproval() && !state.wanted.tell) break;
@@ -62,11 +86,14 @@ export async function ticket(input: TicketInput): Promise<TicketRecord> {
       attributes.write(state.record, Date.now());
       return continueAsNew(input, state, display);
     } else {
-      timer.set(earlier(wakeUps.next(state), attributes.nextTurn(state.record)));
+      // Nothing to do: wait for the next command, result or deadline.
+      timer.set(earlier(wakeUps.next(state), attributes.nextUpdate(state.record)));
       if (shouldContinueAsNew) await condition(() => machine.changed || allHandlersFinished());
       else if (!machine.changed) await machine.nextChange();
     }
   }
+
+  // The reopen period has ended.
   attributes.write(machine.state.record, Date.now());
   await condition(allHandlersFinished);
   return machine.state.record;
@@ -88,12 +115,12 @@ const planClocks = async (machine: Machine, activities: Activities): Promise<voi
   });
 };
 
-/** Writes the record and its new events to the store, unless a command's caller can. */
+/** Writes the record and its new events to the store. If a command's caller waits for them, it writes them instead, which saves an activity. */
 const flush = (machine: Machine, activities: Activities, display: Display): Promise<void> => {
   machine.dispatch({ type: 'flushing' });
   const { record } = machine.state;
   const projection = projectionOf(machine.state);
-  setCurrentDetails(detailsOf(record, display));
+  setCurrentDetails(currentDetails(record, display));
   if (machine.tryHandOver(projection)) return Promise.resolve();
   return activities
     .projectTicket(projection)

@@ -13,7 +13,7 @@ const types: ReadonlySet<string> = new Set<WriteEvent['type']>([
   'recover',
 ]);
 
-export const isWriteEvent = (what: ReducerEvent): what is WriteEvent => types.has(what.type);
+export const isWriteEvent = (event: ReducerEvent): event is WriteEvent => types.has(event.type);
 
 export const isArchived = ({ milestones }: TicketRecord): boolean => milestones.archivedAt !== undefined;
 
@@ -33,8 +33,8 @@ const confirm = ({ handedOver = [], ...state }: TicketState, seq: number): Ticke
   };
 };
 
-export const applyWrite = (state: TicketState, what: WriteEvent): TicketState => {
-  switch (what.type) {
+export const applyWrite = (state: TicketState, event: WriteEvent): TicketState => {
+  switch (event.type) {
     case 'flushing':
       // Numbers the version before it is written, so that a repeated write is the same version.
       return state.events.length === 0
@@ -42,9 +42,9 @@ export const applyWrite = (state: TicketState, what: WriteEvent): TicketState =>
         : { ...state, record: { ...state.record, rev: state.record.rev + 1 } };
     case 'flushed':
       return {
-        ...confirm(state, what.seq),
-        flushedSeq: what.seq,
-        events: state.events.filter((e) => e.seq > what.seq),
+        ...confirm(state, event.seq),
+        flushedSeq: event.seq,
+        events: state.events.filter((e) => e.seq > event.seq),
         reflush: false,
       };
     case 'reflush':
@@ -52,11 +52,11 @@ export const applyWrite = (state: TicketState, what: WriteEvent): TicketState =>
     case 'handedOver':
       return { ...state, handedOver: projectionOf(state).events, events: [] };
     case 'confirmed':
-      return confirm(state, what.seq);
+      return confirm(state, event.seq);
     case 'recover':
       return {
         ...state,
-        recoveredUntil: Math.max(state.recoveredUntil ?? 0, what.until),
+        recoveredUntil: Math.max(state.recoveredUntil ?? 0, event.until),
         reflush: state.reflush || state.handedOver !== undefined,
       };
   }

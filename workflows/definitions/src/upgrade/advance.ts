@@ -13,7 +13,7 @@ import { gateOf, requestApproval } from '../flow/gates.ts';
 import { block, type Draft, hasBegun, send, sendAll } from './draft.ts';
 import { beginRehearsal } from './rehearsal.ts';
 import type { StepName, WorkflowState } from './state.ts';
-import { beginWave, blockerOf, isFinished, rollBackNext } from './waves.ts';
+import { beginWave, isFinished, rollBackNext, waveBlockerStep } from './waves.ts';
 
 /** Each phase's automatic steps, in order. */
 const stepsOf: Record<UpgradePhase, StepName[]> = {
@@ -49,7 +49,7 @@ export const requestApprovals = (draft: Draft): void => {
   }
 };
 
-export const enter = (draft: Draft, phase: UpgradePhase): void => {
+export const enterPhase = (draft: Draft, phase: UpgradePhase): void => {
   const { state, now, emit } = draft;
   const { record } = state;
   const run = record.phases.at(-1);
@@ -64,10 +64,11 @@ export const enter = (draft: Draft, phase: UpgradePhase): void => {
   // A wave stopped under the previous plan still needs a person's decision.
   if (phase === 'rollout')
     for (const { number, state: of, stopReason = '' } of record.waves)
-      if (of === 'stopped') block(draft, { step: blockerOf(number), reason: stopReason, waivable: false });
+      if (of === 'stopped')
+        block(draft, { step: waveBlockerStep(number), reason: stopReason, waivable: false });
 };
 
-const isComplete = ({ state, now }: Draft): boolean => {
+const isPhaseComplete = ({ state, now }: Draft): boolean => {
   const { record, done } = state;
   if (stepsOf[record.phase].some((step) => !done.includes(step))) return false;
   switch (record.phase) {
@@ -83,12 +84,12 @@ const isComplete = ({ state, now }: Draft): boolean => {
 };
 
 /** The rehearsal is not repeated once a wave has begun. */
-const following = ({ phase, waves }: UpgradeRecord): UpgradePhase | undefined => {
+const phaseAfter = ({ phase, waves }: UpgradeRecord): UpgradePhase | undefined => {
   const next = upgradePhases[upgradePhases.indexOf(phase) + 1];
   return next === 'rehearsal' && waves.some(hasBegun) ? 'approval' : next;
 };
 
-export const end = (draft: Draft, outcome: UpgradeOutcome): void => {
+export const endRun = (draft: Draft, outcome: UpgradeOutcome): void => {
   const { record } = draft.state;
   const run = record.phases.at(-1);
   if (run && run.endedAt === undefined) run.endedAt = draft.now;
@@ -107,12 +108,12 @@ const advanceRollback = (draft: Draft): boolean => {
   if (wave === undefined) {
     if (record.staging === 'following' || record.staging === 'ended')
       send(draft, 0, { name: 'rollback', by, reason, now });
-    end(draft, 'rolled-back');
+    endRun(draft, 'rolled-back');
     return true;
   }
   delete record.rollback;
   block(draft, {
-    step: blockerOf(wave),
+    step: waveBlockerStep(wave),
     ...toField('reason', msg('upgrade.waveRolledBack')),
     waivable: false,
   });
@@ -131,19 +132,19 @@ const step = (draft: Draft): boolean => {
   const { record } = state;
   if (record.outcome !== undefined || record.phases.length === 0) return false;
   if (record.abort) {
-    if (isQuiescent(state)) end(draft, 'aborted');
+    if (isQuiescent(state)) endRun(draft, 'aborted');
     return false;
   }
   if (record.rollback) return advanceRollback(draft);
   beginWave(draft);
-  if (record.blockers.length > 0 || record.pausedAt !== undefined || !isComplete(draft)) return false;
-  const next = following(record);
-  if (next === undefined) end(draft, 'closed');
-  else enter(draft, next);
+  if (record.blockers.length > 0 || record.pausedAt !== undefined || !isPhaseComplete(draft)) return false;
+  const next = phaseAfter(record);
+  if (next === undefined) endRun(draft, 'closed');
+  else enterPhase(draft, next);
   return next !== undefined;
 };
 
-const stateOf = ({ outcome, phases, pausedAt, blockers }: UpgradeRecord): UpgradeRecord['state'] => {
+const runState = ({ outcome, phases, pausedAt, blockers }: UpgradeRecord): UpgradeRecord['state'] => {
   if (outcome !== undefined) return outcome;
   if (phases.length === 0) return 'ready';
   if (pausedAt !== undefined) return 'paused';
@@ -153,5 +154,5 @@ const stateOf = ({ outcome, phases, pausedAt, blockers }: UpgradeRecord): Upgrad
 export const advance = (draft: Draft): void => {
   while (step(draft));
   const { record } = draft.state;
-  record.state = stateOf(record);
+  record.state = runState(record);
 };

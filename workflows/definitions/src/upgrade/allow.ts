@@ -8,7 +8,7 @@ import type { WorkflowState } from './state.ts';
 
 const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
 
-const ofCommand = (
+const validateCommand = (
   { record, scratchCopy }: WorkflowState,
   command: UpgradeCommand,
 ): UpgradeRefusal | undefined => {
@@ -54,11 +54,11 @@ export const refusalOf = (state: WorkflowState, command: UpgradeCommand): Upgrad
   const unblocks = command.name === 'retry' || (command.name === 'accept' && state.scratchCopy);
   if (record.abort && !unblocks) return 'state.aborting';
   if (record.rollback && command.name !== 'retry' && command.name !== 'abort') return 'state.rollingBack';
-  return ofCommand(state, command);
+  return validateCommand(state, command);
 };
 
 /** Adds the end of the notice period to a `notice.running` refusal. */
-export const whatOf = (
+export const refusalDetail = (
   { record: { noticeUntil } }: WorkflowState,
   _: UpgradeCommand,
   refusal: UpgradeRefusal,

@@ -1,4 +1,4 @@
-/** The reducer: (state, what happened, now) -> the next state. The old state is left as it was. */
+/** Pure reducer: (state, event, now) -> next state. */
 import { fromField } from '@perennial/messages/plain';
 import { draftOf } from '../flow/draft.ts';
 import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
@@ -21,7 +21,10 @@ import type { ReducerEvent, WorkflowState } from './state.ts';
 import { timeWave } from './wave-clock.ts';
 import { handleWaveReport } from './waves.ts';
 
-export const begin = ({ record }: UpgradeInput, workflow: { id: string; runId: string }): WorkflowState => ({
+export const initialState = (
+  { record }: UpgradeInput,
+  workflow: { id: string; runId: string },
+): WorkflowState => ({
   record: { ...record, workflow },
   events: [],
   flushedSeq: record.seq,
@@ -38,52 +41,52 @@ export const begin = ({ record }: UpgradeInput, workflow: { id: string; runId: s
   count: 0,
 });
 
-const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): void => {
-  switch (what.type) {
+const handleEvent = (draft: Draft, event: Exclude<ReducerEvent, FlushEvent>): void => {
+  switch (event.type) {
     case 'command':
-      handleCommand(draft, what.command);
+      handleCommand(draft, event.command);
       return;
     case 'answered':
-      handleResult(draft, what.key, what.answer);
+      handleResult(draft, event.key, event.answer);
       return;
     case 'failed':
-      handleFailure(draft, what.key, fromField('reason', what));
+      handleFailure(draft, event.key, fromField('reason', event));
       return;
     case 'wave':
-      handleWaveReport(draft, what.told);
+      handleWaveReport(draft, event.report);
       return;
     case 'wave-timed':
-      timeWave(draft, what);
+      timeWave(draft, event);
       return;
     case 'site':
-      handleSiteReport(draft, what.told);
+      handleSiteReport(draft, event.report);
       return;
     case 'slot':
-      draft.state.slots = { ...draft.state.slots, [what.slot.site]: what.slot };
+      draft.state.slots = { ...draft.state.slots, [event.slot.site]: event.slot };
       return;
     case 'lost':
-      handleLostChild(draft, what.wave, fromField('reason', what));
+      handleLostChild(draft, event.wave, fromField('reason', event));
       return;
     case 'sent':
-      draft.state.sending = draft.state.sending.filter(({ id }) => id !== what.id);
+      draft.state.sending = draft.state.sending.filter(({ id }) => id !== event.id);
       return;
     case 'approval':
-      handleOutcome(draft, what.outcome);
+      handleOutcome(draft, event.outcome);
       return;
     case 'signers':
-      draft.state.signers = { ...draft.state.signers, [what.missing.no]: what.missing };
+      draft.state.signers = { ...draft.state.signers, [event.missing.no]: event.missing };
       return;
-    case 'asked':
-      handleApprovalOpened(draft, what);
+    case 'approval-opened':
+      handleApprovalOpened(draft, event);
       return;
-    case 'told':
-      handleSignalSent(draft, what);
+    case 'signal-sent':
+      handleSignalSent(draft, event);
       return;
     case 'cancelled':
       handleCancellation(draft);
       return;
     case 'phase-planned':
-      handlePhasePlan(draft.state.record.phases, what, draft.emit);
+      handlePhasePlan(draft.state.record.phases, event, draft.emit);
       return;
     case 'deadline':
       fireDeadlines(draft);
@@ -91,10 +94,10 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
   }
 };
 
-export const apply = (before: WorkflowState, what: ReducerEvent, now: number): WorkflowState => {
-  if (isFlush(what)) return handleFlush(before, what, nextDeadline(before)?.at);
+export const apply = (before: WorkflowState, event: ReducerEvent, now: number): WorkflowState => {
+  if (isFlush(event)) return handleFlush(before, event, nextDeadline(before)?.at);
   const draft: Draft = draftOf(before, now);
-  handleEvent(draft, what);
+  handleEvent(draft, event);
   advance(draft);
   return draft.state;
 };

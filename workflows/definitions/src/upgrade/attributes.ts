@@ -3,7 +3,7 @@ import { slaAttributes } from '../flow/attributes.ts';
 import { shownState } from './draft.ts';
 import type { WorkflowState } from './state.ts';
 
-export const attributesOf = (state: WorkflowState): SearchAttributes => {
+export const searchAttributes = (state: WorkflowState): SearchAttributes => {
   const { record } = state;
   const shown = shownState(state);
   return {

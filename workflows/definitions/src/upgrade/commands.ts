@@ -8,8 +8,8 @@ import { english } from '@perennial/messages/plain';
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
 import { voidAll, withdrawAll } from '../flow/gates.ts';
-import { leaveOut } from '../flow/phase-clock.ts';
-import { end, enter, requestApprovals } from './advance.ts';
+import { excludeTime } from '../flow/phase-clock.ts';
+import { endRun, enterPhase, requestApprovals } from './advance.ts';
 import { type Draft, hasBegun, send, sendAll } from './draft.ts';
 import { beginRehearsal } from './rehearsal.ts';
 import { beforeRollout } from './results.ts';
@@ -22,7 +22,7 @@ const resume = (draft: Draft): void => {
   const { record } = draft.state;
   const run = record.phases.at(-1);
   const from = record.pausedAt ?? draft.now;
-  if (run) leaveOut(run, Math.max(from, run.startedAt), draft.now);
+  if (run) excludeTime(run, Math.max(from, run.startedAt), draft.now);
   excludePause(record.waves, from, draft.now);
   delete record.pausedAt;
   sendAll(draft, { name: 'resume' });
@@ -36,7 +36,7 @@ const requestAbort = (draft: Draft, about: EventMeta, reason: string): void => {
   record.blockers = [];
   delete record.rollback;
   withdrawAll<UpgradeGate>(draft, `the upgrade is called off: ${reason}`);
-  if (record.phases.length === 0) end(draft, 'aborted');
+  if (record.phases.length === 0) endRun(draft, 'aborted');
   else sendAll(draft, { name: 'abort', reason, by: about.actor });
 };
 
@@ -89,7 +89,7 @@ const replan = (draft: Draft, about: EventMeta, { body }: Of<'replan'>): void =>
   delete record.startMissedAt;
   emit({ ...about, kind: 'plan-edited', reason, data });
   voidAll<UpgradeGate>(draft, 'upgrade-plan', reason);
-  if (record.phases.length > 0) enter(draft, 'impact');
+  if (record.phases.length > 0) enterPhase(draft, 'impact');
 };
 
 export const handleCommand = (draft: Draft, command: UpgradeCommand): void => {
@@ -102,7 +102,7 @@ export const handleCommand = (draft: Draft, command: UpgradeCommand): void => {
   switch (command.name) {
     case 'start':
       emit({ ...about, kind: 'started' });
-      enter(draft, 'impact');
+      enterPhase(draft, 'impact');
       return;
     case 'pause':
       record.pausedAt = now;

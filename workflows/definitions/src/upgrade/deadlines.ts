@@ -20,7 +20,7 @@ export type Deadline =
   | WaveDeadline;
 
 /** Fires once if the plan is unsigned at its planned start, even if the upgrade was never started. */
-const ofStart = (record: UpgradeRecord): Deadline[] => {
+const startDeadline = (record: UpgradeRecord): Deadline[] => {
   const { terms, startMissedAt, phases, phase, waves, abort } = record;
   const isAhead = (phases.length === 0 || beforeNotice.includes(phase)) && !waves.some(hasBegun);
   return terms.startAt === undefined || startMissedAt !== undefined || !isAhead || abort
@@ -43,7 +43,7 @@ export const nextDeadline = ({ record }: WorkflowState): Deadline | undefined =>
         ? [{ at: soakUntil, kind: 'soaked', label: `${name} has soaked` } as const]
         : [],
     ),
-    ...ofStart(record),
+    ...startDeadline(record),
     ...waveDeadlines(record),
   ]);
 };

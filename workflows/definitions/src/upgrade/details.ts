@@ -107,7 +107,7 @@ const nextText = (w: DetailsWriter, state: WorkflowState): string | undefined =>
 };
 
 /** The first rows say whether anybody is offline, how many sites are done, who must act, and what comes next. */
-export const detailsOf = (
+export const currentDetails = (
   state: WorkflowState,
   _now: number,
   display: Display = workflowDisplay(),

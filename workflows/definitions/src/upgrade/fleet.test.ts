@@ -10,7 +10,7 @@ import { type UpgradeRefusal, upgradeRefusals } from '@perennial/domain/upgrade/
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
 import { always, minute, type Script } from '../site-upgrade/testing/play.ts';
-import { whatOf } from './allow.ts';
+import { refusalDetail } from './allow.ts';
 import { type Fleet, playFleet } from './testing/fleet.ts';
 import type { FleetSite } from './testing/fleet-world.ts';
 
@@ -332,7 +332,7 @@ test('a start during the notice period is refused with the earliest date', () =>
     body: {},
   } as const;
   const end = new Date(fleet.record().noticeUntil ?? 0).toISOString();
-  expect(whatOf(fleet.state(), command, 'notice.running')?.message).toContain(end);
+  expect(refusalDetail(fleet.state(), command, 'notice.running')?.message).toContain(end);
 });
 
 test('every refusal has its case', () => {

@@ -1,8 +1,8 @@
 import { defaultDisplay } from '@perennial/domain/flow/display/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
-import { attributesOf } from './attributes.ts';
-import { detailsOf } from './details.ts';
+import { searchAttributes } from './attributes.ts';
+import { currentDetails } from './details.ts';
 import { playFleet } from './testing/fleet.ts';
 import { progressLabel } from './timeline.ts';
 
@@ -20,7 +20,7 @@ const start = (options) => {
   fleet.say('start', {});
   return fleet;
 };
-const details = (fleet) => detailsOf(fleet.state(), 0, { locale: 'en', offsets: [[0, 0]] });
+const details = (fleet) => currentDetails(fleet.state(), 0, { locale: 'en', offsets: [[0, 0]] });
 
 const rollingBack = () => {
   const fleet = start({
@@ -42,7 +42,7 @@ test('in a wave, only the site that would lose data waits', () => {
   fleet.feedSite('busy', { type: 'approval', outcome });
   fleet.go();
   expect(fleet.record().outcome).toBe('rolled-back');
-  expect(attributesOf(fleet.state()).Phase).toEqual(['rolled-back']);
+  expect(searchAttributes(fleet.state()).Phase).toEqual(['rolled-back']);
 });
 
 test('a site that keeps the new version stops the rollback, which can be requested again', () => {
@@ -70,9 +70,9 @@ test('the upgrade names a site that is down, and is found as blocked', () => {
   expect(details(fleet)).toMatch(
     /^.*\n\n- busy is offline: ..since.*\n- Sites: .*1 offline.*\n- busy is blocked: ..an engineer must act.*install: x/,
   );
-  expect(detailsOf(fleet.state(), 0, defaultDisplay)).toContain(
+  expect(currentDetails(fleet.state(), 0, defaultDisplay)).toContain(
     '- busy 受阻：**须由工程师处理；回退阶段未通过**',
   );
-  expect(attributesOf(fleet.state()).Phase).toEqual(['blocked']);
+  expect(searchAttributes(fleet.state()).Phase).toEqual(['blocked']);
   expect(progressLabel(fleet.state(), defaultDisplay)).toMatch(/^第 \d 批 .*busy 停机中 · busy 受阻 · 共/);
 });

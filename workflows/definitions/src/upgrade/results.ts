@@ -7,7 +7,7 @@ import { noSites, type StagingState, type WaveRun } from '@perennial/domain/upgr
 import { asReason, msg, type Text, toField } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import * as gates from '../flow/gates.ts';
-import { leaveOut } from '../flow/phase-clock.ts';
+import { excludeTime } from '../flow/phase-clock.ts';
 import type { SiteStatusReport } from '../site-upgrade/contract.ts';
 import { nextStep } from './advance.ts';
 import { block, type Draft, hasBegun, noteBlockedSites } from './draft.ts';
@@ -53,12 +53,12 @@ const passStep = (draft: Draft, step: StepName, answer: StepAnswer): void => {
     record.noticeUntil = until;
     const run = record.phases.at(-1);
     // The notice period does not count against the phase.
-    if (run) leaveOut(run, now, Math.max(now, until));
+    if (run) excludeTime(run, now, Math.max(now, until));
     emit({ kind: 'notice-given', data: { until } });
   }
 };
 
-const hasLeft = ({ sites }: WaveRun): boolean => sites.done < sites.total;
+const hasSitesLeft = ({ sites }: WaveRun): boolean => sites.done < sites.total;
 
 export const handleResult = (draft: Draft, key: string, answer: StepAnswer): void => {
   const step = current(draft.state, key);
@@ -67,8 +67,8 @@ export const handleResult = (draft: Draft, key: string, answer: StepAnswer): voi
   const accepted = draft.state.accepted.filter((id) => findings.some((f) => f.id === id));
   const open = findings.filter(({ id }) => !accepted.includes(id));
   // A plan without new waves is valid if there are sites to retry.
-  const isForNobody = (answer.waves ?? []).length === 0 && !draft.state.record.waves.some(hasLeft);
-  if (step === 'planSites' && open.length === 0 && isForNobody) {
+  const hasNoSites = (answer.waves ?? []).length === 0 && !draft.state.record.waves.some(hasSitesLeft);
+  if (step === 'planSites' && open.length === 0 && hasNoSites) {
     block(draft, { step, ...toField('reason', msg('upgrade.noSiteLeft')), waivable: false });
     return;
   }

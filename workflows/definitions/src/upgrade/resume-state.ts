@@ -7,7 +7,7 @@ import type { Outcome } from '../approval/contract.ts';
 import { draftOf } from '../flow/draft.ts';
 import { gateOf, resumeGates } from '../flow/gates.ts';
 import { advance } from './advance.ts';
-import { begin } from './apply.ts';
+import { initialState } from './apply.ts';
 import { block, type Draft, hasBegun, sendAll } from './draft.ts';
 import { handleOutcome } from './results.ts';
 import type { WorkflowState } from './state.ts';
@@ -45,7 +45,7 @@ export const resumeUpgrade = (
   { sites, approvals }: Stored,
   now: number,
 ): WorkflowState => {
-  const draft: Draft = draftOf(begin({ record }, { id: record.workflow.id, runId: '' }), now);
+  const draft: Draft = draftOf(initialState({ record }, { id: record.workflow.id, runId: '' }), now);
   const { abort, rollback, phase, phases } = record;
   if (phase === 'rehearsal') resumeRehearsal(draft, sites);
   resumeWaves(draft, sites);

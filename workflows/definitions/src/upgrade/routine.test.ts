@@ -4,7 +4,7 @@ import { aManualPlan } from '@perennial/domain/upgrade/testing/a-manual-plan';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { aReport } from '@perennial/domain/upgrade/testing/a-report';
 import { expect, test } from 'vitest';
-import { detailsOf } from './details.ts';
+import { currentDetails } from './details.ts';
 import { playFleet } from './testing/fleet.ts';
 
 const day = 86_400_000;
@@ -57,7 +57,7 @@ test.each([
   fleet.sayTo('a', 'postpone', { startsAt: nextWeek });
   fleet.go(() => fleet.record().staging === 'ended');
   expect(fleet.record().waves[0].postponed).toEqual([{ site: 'a', startsAt: nextWeek }]);
-  expect(detailsOf(fleet.state(), fleet.now(), { locale: 'en', offsets: [[0, 0]] })).toContain(
+  expect(currentDetails(fleet.state(), fleet.now(), { locale: 'en', offsets: [[0, 0]] })).toContain(
     'a is postponed to',
   );
   fleet.sayTo('a', name, body);
@@ -91,7 +91,7 @@ test.each([
 test('the summary names a manual step, of the rehearsal and of a wave, until it is reported', () => {
   const plan = aPlan({ version: 2, recipe: { ...aPlan().recipe, apply: aManualPlan().recipe.apply } });
   const fleet = playFleet({ plan, sites: [{ id: 'a' }], at });
-  const details = () => detailsOf(fleet.state(), fleet.now(), { locale: 'en', offsets: [[0, 0]] });
+  const details = () => currentDetails(fleet.state(), fleet.now(), { locale: 'en', offsets: [[0, 0]] });
   fleet.say('start', {});
   for (const site of ['staging', 'a']) {
     fleet.go(() => details().includes(`${site} waits for a person`));

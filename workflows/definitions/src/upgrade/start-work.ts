@@ -31,12 +31,12 @@ import { progressLabel } from './timeline.ts';
 
 type Deps = {
   state: () => WorkflowState;
-  feed: (what: ReducerEvent) => void;
+  dispatch: (event: ReducerEvent) => void;
   wake: () => void;
 };
 
 /** Short activities on the workflow's task queue. */
-export const recordsOf = (state: WorkflowState): UpgradeRecordActivities =>
+export const storeActivities = (state: WorkflowState): UpgradeRecordActivities =>
   proxyActivities<UpgradeRecordActivities>({
     startToCloseTimeout: '10s',
     retry: { initialInterval: '500ms', maximumInterval: '10s' },
@@ -44,10 +44,10 @@ export const recordsOf = (state: WorkflowState): UpgradeRecordActivities =>
     priority: { priorityKey: 2, fairnessKey: state.record.tenant.slice(0, 64) },
   });
 
-export const startWork = ({ state, feed, wake }: Deps) => {
+export const startWork = ({ state, dispatch, wake }: Deps) => {
   const { workflowId, taskQueue } = workflowInfo();
   const { tenant, no } = state().record;
-  const tasks = backgroundTasks(feed);
+  const tasks = backgroundTasks(dispatch);
   /** Waves that are starting and cannot receive signals yet. 0 is the rehearsal. */
   const opening = new Set<number>();
   const open = async (wave: number, start: () => Promise<void>): Promise<undefined> => {
@@ -76,7 +76,7 @@ export const startWork = ({ state, feed, wake }: Deps) => {
       ? steps.planSites({ ...of, after: Math.max(0, ...waves.filter(hasBegun).map((w) => w.number)) })
       : steps[step](of);
   };
-  const steps = workTracker(runStep, feed);
+  const steps = workTracker(runStep, dispatch);
 
   /** The child survives continue-as-new and signals whichever run is current. */
   const startStaging = async (order: SiteOrder): Promise<void> => {
@@ -102,12 +102,12 @@ export const startWork = ({ state, feed, wake }: Deps) => {
       });
       // Its final signal arrives first, so `lost` applies only if it sent none.
       void handle.result().then(
-        () => feed({ type: 'lost', wave: 0, ...toField('reason', msg('upgrade.rehearsalSilent')) }),
+        () => dispatch({ type: 'lost', wave: 0, ...toField('reason', msg('upgrade.rehearsalSilent')) }),
         async (e: unknown) => {
           // The new workflow finds the site under way, and blocks it for a person.
           if (isTerminated(e) && patched('restart-lost-sites'))
             await open(0, () => startStaging({ name: 'begin' }));
-          else feed({ type: 'lost', wave: 0, ...failureOf(e) });
+          else dispatch({ type: 'lost', wave: 0, ...failureOf(e) });
         },
       );
     } catch (e) {
@@ -123,7 +123,7 @@ export const startWork = ({ state, feed, wake }: Deps) => {
       sites,
       names = sites.join(', '),
       endsAt,
-    } = await recordsOf(state()).openWave({
+    } = await storeActivities(state()).openWave({
       tenant,
       no,
       planHash,
@@ -132,7 +132,7 @@ export const startWork = ({ state, feed, wake }: Deps) => {
       at: Date.now(),
       ...(rehearsedMs === undefined ? {} : { rehearsedMs }),
     });
-    if (endsAt !== undefined) feed({ type: 'wave-timed', wave, endsAt });
+    if (endsAt !== undefined) dispatch({ type: 'wave-timed', wave, endsAt });
     return { sites, names };
   };
 
@@ -163,7 +163,7 @@ export const startWork = ({ state, feed, wake }: Deps) => {
         priority,
       });
       void handle.result().catch((e: unknown) =>
-        feed({
+        dispatch({
           type: 'lost',
           wave: number,
           ...(isTerminated(e) ? toField('reason', msg('upgrade.waveLost')) : failureOf(e)),
@@ -186,23 +186,30 @@ export const startWork = ({ state, feed, wake }: Deps) => {
     return { type: 'sent', id };
   };
 
-  const ask = (no_: string) => {
+  const requestApproval = (approvalNo: string) => {
     const { record } = state();
-    const approval = record.approvals.find((a) => a.no === no_);
-    if (!approval) return Promise.resolve({ type: 'asked', no: no_ } as const);
+    const approval = record.approvals.find((a) => a.no === approvalNo);
+    if (!approval) return Promise.resolve({ type: 'approval-opened', no: approvalNo } as const);
     const { planHash, planVersion, customer = '', title, author } = record;
     const { gate, attempt, policy, at } = approval;
     const of = { tenant, no, planHash, planVersion, customer, title, author };
-    return openApproval(no_, () =>
-      recordsOf(state()).draftUpgradeApproval({ ...of, gate, attempt, policy, approval: no_, openedAt: at }),
+    return openApproval(approvalNo, () =>
+      storeActivities(state()).draftUpgradeApproval({
+        ...of,
+        gate,
+        attempt,
+        policy,
+        approval: approvalNo,
+        openedAt: at,
+      }),
     );
   };
 
-  const startDue = (leaving: boolean): void => {
+  const startDue = (isContinuingAsNew: boolean): void => {
     const now = state();
     const { record, asking, tell, sending, rehearsal, epoch } = now;
     const step = nextStep(now);
-    const mayBegin = !leaving && record.pausedAt === undefined;
+    const mayBegin = !isContinuingAsNew && record.pausedAt === undefined;
     steps.keep(step ? [{ key: keyOf(now, step), step }] : [], mayBegin);
     if (rehearsal === 'running' && mayBegin)
       tasks.once(`rehearse/${epoch}`, () => open(0, () => startStaging({ name: 'again' })));
@@ -212,7 +219,8 @@ export const startWork = ({ state, feed, wake }: Deps) => {
     for (const { number, sites } of begun)
       if (sites.open > 0) tasks.once(`wave/${number}`, () => open(number, () => startWave(number)));
     for (const one of sending) if (!opening.has(one.wave)) tasks.once(`send/${one.id}`, () => send(one));
-    for (const no_ of asking) tasks.once(`ask/${no_}`, () => ask(no_));
+    for (const approvalNo of asking)
+      tasks.once(`requestApproval/${approvalNo}`, () => requestApproval(approvalNo));
     for (const one of tell)
       if (!asking.includes(one.no)) tasks.once(`tell/${one.command.id}`, () => signalApproval(tenant, one));
   };

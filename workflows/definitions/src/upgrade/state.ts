@@ -72,10 +72,10 @@ export type WorkflowState = {
 export type ReducerEvent =
   | { type: 'command'; command: UpgradeCommand }
   | Answered<StepAnswer>
-  | { type: 'wave'; told: WaveStatusReport }
+  | { type: 'wave'; report: WaveStatusReport }
   /** The wave's estimated end. */
   | { type: 'wave-timed'; wave: number; endsAt: number }
-  | { type: 'site'; told: SiteStatusReport }
+  | { type: 'site'; report: SiteStatusReport }
   | { type: 'slot'; slot: SlotReport }
   /** A child workflow ended without reporting. */
   | ({ type: 'lost'; wave: number } & Coded<'reason'>)

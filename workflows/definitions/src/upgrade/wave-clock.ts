@@ -1,7 +1,7 @@
 /** Deadlines for the start and end of waves. */
 import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import type { PostponedSite, UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
-import { leaveOut, markPhase, phaseDeadlines } from '../flow/phase-clock.ts';
+import { excludeTime, markPhase, phaseDeadlines } from '../flow/phase-clock.ts';
 import type { Draft } from './draft.ts';
 
 type WaveKind = 'wave-late-start' | 'wave-late' | 'wave-escalated';
@@ -20,7 +20,7 @@ export const timeWave = ({ state: { record } }: Draft, of: { wave: number; endsA
 };
 
 export const excludePause = (waves: readonly WaveRun[], from: number, to: number): void => {
-  for (const { clock } of waves) if (clock && clock.endedAt === undefined) leaveOut(clock, from, to);
+  for (const { clock } of waves) if (clock && clock.endedAt === undefined) excludeTime(clock, from, to);
 };
 
 /** The wait for a postponed site does not count against the rollout. The other sites have their waves' clocks. */
@@ -30,7 +30,7 @@ export const notePostponed = ({ state, now }: Draft, wave: WaveRun, sites: Postp
   const run = state.record.phases.at(-1);
   const from = Math.max(now, state.postponedTo ?? now);
   const to = Math.max(from, ...sites.map(({ startsAt }) => startsAt));
-  if (run && to > from) leaveOut(run, from, to);
+  if (run && to > from) excludeTime(run, from, to);
   state.postponedTo = to;
 };
 

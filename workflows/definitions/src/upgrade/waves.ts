@@ -8,7 +8,7 @@ import { notePostponed } from './wave-clock.ts';
 
 export const isFinished = ({ state }: WaveRun): boolean => state === 'done' || state === 'rolled-back';
 
-export const blockerOf = (wave: number): string => `wave ${wave}`;
+export const waveBlockerStep = (wave: number): string => `wave ${wave}`;
 
 /** Starts the next wave after the previous one's soak, unless paused, blocked or rolling back. */
 export const beginWave = ({ state: { record }, now, emit }: Draft): void => {
@@ -33,7 +33,7 @@ const stop = (draft: Draft, wave: WaveRun, reason: string): void => {
   const { abort, rollback } = draft.state.record;
   Object.assign(wave, { state: 'stopped', stopReason: reason });
   draft.emit({ kind: 'wave-stopped', reason, data: { wave: wave.number, ...wave.sites } });
-  if (!abort && !rollback) block(draft, { step: blockerOf(wave.number), reason, waivable: false });
+  if (!abort && !rollback) block(draft, { step: waveBlockerStep(wave.number), reason, waivable: false });
 };
 
 /** Reopens a wave when one of its sites is retried or rolled back. */
@@ -41,7 +41,7 @@ const reopen = ({ state: { record } }: Draft, wave: WaveRun): void => {
   // Work after the wave's end is timed only per site.
   if (wave.state !== 'running' && wave.state !== 'stopped') delete wave.clock;
   if (wave.state === 'stopped')
-    record.blockers = record.blockers.filter((b) => b.step !== blockerOf(wave.number));
+    record.blockers = record.blockers.filter((b) => b.step !== waveBlockerStep(wave.number));
   wave.state = 'running';
   delete wave.stopReason;
 };
@@ -61,29 +61,29 @@ const stopRollback = (draft: Draft, { number, kept }: WaveStatusReport): void =>
   });
 };
 
-export const handleWaveReport = (draft: Draft, told: WaveStatusReport): void => {
+export const handleWaveReport = (draft: Draft, report: WaveStatusReport): void => {
   const { state, emit } = draft;
   const { record } = state;
-  const wave = record.waves.find(({ number }) => number === told.number);
+  const wave = record.waves.find(({ number }) => number === report.number);
   if (!wave) return;
   // Another upgraded site restarts the soak, unless it was postponed.
-  if (told.sites.done > wave.sites.done && !wave.postponed) delete wave.soakUntil;
-  wave.sites = told.sites;
+  if (report.sites.done > wave.sites.done && !wave.postponed) delete wave.soakUntil;
+  wave.sites = report.sites;
   record.sites = record.waves.reduce((sum, { sites }) => addCounts(sum, sites), noSites);
   state.reflush = true;
-  noteBlockedSites(draft, told.number, told.blocked);
-  state.offlineSites = { ...state.offlineSites, [told.number]: told.offline ?? [] };
-  state.siteTasks = { ...state.siteTasks, [told.number]: told.tasks ?? [] };
+  noteBlockedSites(draft, report.number, report.blocked);
+  state.offlineSites = { ...state.offlineSites, [report.number]: report.offline ?? [] };
+  state.siteTasks = { ...state.siteTasks, [report.number]: report.tasks ?? [] };
   if (record.outcome !== undefined) return;
-  notePostponed(draft, wave, told.postponed);
-  stopRollback(draft, told);
-  const { reason = english('upgrade.tooManyFailures') } = told;
+  notePostponed(draft, wave, report.postponed);
+  stopRollback(draft, report);
+  const { reason = english('upgrade.tooManyFailures') } = report;
   const isOver = wave.state === 'done' || wave.state === 'soaking';
-  switch (told.state) {
+  switch (report.state) {
     case 'rolled-back':
       if (wave.state === 'rolled-back') return;
       Object.assign(wave, { state: 'rolled-back', endedAt: draft.now });
-      emit({ kind: 'wave-rolled-back', data: { wave: wave.number, ...told.sites } });
+      emit({ kind: 'wave-rolled-back', data: { wave: wave.number, ...report.sites } });
       return;
     case 'stopped':
       if (wave.state !== 'stopped') stop(draft, wave, reason);

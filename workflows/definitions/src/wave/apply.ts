@@ -8,10 +8,10 @@ import type { WaveOrder, WaveStatusReport } from './contract.ts';
 import type { Member, ReducerEvent, WaveInput, WorkflowState } from './state.ts';
 
 /** Interval of progress reports to the upgrade. */
-const showMs = 10_000;
+const reportEveryMs = 10_000;
 
-const ends: readonly string[] = ['done', 'rolled-back', 'skipped', 'failed'] satisfies SiteOutcome[];
-export const isOpen = ({ status }: Pick<Member, 'status'>): boolean => !ends.includes(status);
+const siteEndStates: readonly string[] = ['done', 'rolled-back', 'skipped', 'failed'] satisfies SiteOutcome[];
+export const isOpen = ({ status }: Pick<Member, 'status'>): boolean => !siteEndStates.includes(status);
 
 /** Whether the site counts towards `maxFailed`. */
 const hasFailed = ({ status }: Member): boolean =>
@@ -34,7 +34,7 @@ const countsOf = (members: readonly Member[]): SiteCounts => {
   };
 };
 
-export const begin = ({ wave, sites }: WaveInput, now: number): WorkflowState => ({
+export const initialState = ({ wave, sites }: WaveInput, now: number): WorkflowState => ({
   record: {
     seq: 0,
     rev: 0,
@@ -98,11 +98,11 @@ const handleOrder = (state: WorkflowState, order: WaveOrder): void => {
   }
 };
 
-const handleEvent = (state: WorkflowState, what: Exclude<ReducerEvent, FlushEvent>, now: number): void => {
+const handleEvent = (state: WorkflowState, event: Exclude<ReducerEvent, FlushEvent>, now: number): void => {
   const memberOf = (site: string): Member | undefined => state.members.find((m) => m.site === site);
-  switch (what.type) {
+  switch (event.type) {
     case 'site': {
-      const { site, siteName, status, reason, blocked, offline, task, postponedTo, kept } = what.told;
+      const { site, siteName, status, reason, blocked, offline, task, postponedTo, kept } = event.report;
       const member = memberOf(site);
       if (!member) return;
       state.count += 1;
@@ -123,32 +123,32 @@ const handleEvent = (state: WorkflowState, what: Exclude<ReducerEvent, FlushEven
     }
     case 'started': {
       // The site's own report may have arrived first.
-      const member = memberOf(what.site);
-      if (member?.status === 'planned') member.status = what.status;
+      const member = memberOf(event.site);
+      if (member?.status === 'planned') member.status = event.status;
       return;
     }
     case 'ended': {
-      const member = memberOf(what.site);
+      const member = memberOf(event.site);
       if (!member || !isOpen(member)) return;
       // A workflow started only to handle a command leaves its site planned.
-      member.status = what.outcome ?? (what.reason === undefined ? 'planned' : 'failed');
-      if (what.reason !== undefined) member.reason = what.reason;
+      member.status = event.outcome ?? (event.reason === undefined ? 'planned' : 'failed');
+      if (event.reason !== undefined) member.reason = event.reason;
       return;
     }
     case 'sent':
-      state.sending = state.sending.filter(({ id }) => id !== what.id);
+      state.sending = state.sending.filter(({ id }) => id !== event.id);
       return;
     case 'order':
-      handleOrder(state, what.order);
+      handleOrder(state, event.order);
       return;
     case 'deadline':
-      state.shownAt = now - showMs;
+      state.shownAt = now - reportEveryMs;
       return;
   }
 };
 
 /** Grants slots in request order, up to the concurrency limit. */
-const dispatch = (state: WorkflowState): void => {
+const grantSlots = (state: WorkflowState): void => {
   const { members, terms, rollback } = state;
   const isStopped = stateOf(state) === 'stopped';
   // A site that waits for signatures must not delay the rollbacks that lose nothing.
@@ -228,16 +228,16 @@ export const nextDeadline = ({
   shownAt,
   reflush,
 }: WorkflowState): { at: number; label: string } | undefined =>
-  unshown && !reflush ? { at: shownAt + showMs, label: 'show progress' } : undefined;
+  unshown && !reflush ? { at: shownAt + reportEveryMs, label: 'show progress' } : undefined;
 
-export const apply = (before: WorkflowState, what: ReducerEvent, now: number): WorkflowState => {
-  if (isFlush(what)) {
-    const next = handleFlush(before, what, undefined);
-    return what.type === 'flushing' ? { ...next, unshown: false, shownAt: now } : next;
+export const apply = (before: WorkflowState, event: ReducerEvent, now: number): WorkflowState => {
+  if (isFlush(event)) {
+    const next = handleFlush(before, event, undefined);
+    return event.type === 'flushing' ? { ...next, unshown: false, shownAt: now } : next;
   }
   const state: WorkflowState = JSON.parse(JSON.stringify(before));
-  handleEvent(state, what, now);
-  if (state.rollback || !(state.paused || state.calledOff)) dispatch(state);
+  handleEvent(state, event, now);
+  if (state.rollback || !(state.paused || state.calledOff)) grantSlots(state);
   endPartialRollback(state);
   const told = statusReportOf(state);
   if (state.rollback && told.state === 'rolled-back') {
@@ -249,7 +249,7 @@ export const apply = (before: WorkflowState, what: ReducerEvent, now: number): W
   // State changes are reported immediately; counts are throttled.
   if (
     state.unshown &&
-    (urgentReportKey(told) !== urgentReportKey(before.record.told) || now >= state.shownAt + showMs)
+    (urgentReportKey(told) !== urgentReportKey(before.record.told) || now >= state.shownAt + reportEveryMs)
   )
     state.reflush = true;
   state.record.told = told;

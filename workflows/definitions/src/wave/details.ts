@@ -26,7 +26,7 @@ export const siteCountsText = (
   ]);
 };
 
-export const detailsOf = (
+export const currentDetails = (
   upgrade: string,
   { terms, members, record, allowed, paused, calledOff, closed, shownAt }: WorkflowState,
   display: Display = workflowDisplay(),

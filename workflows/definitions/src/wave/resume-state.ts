@@ -4,7 +4,7 @@ import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { english } from '@perennial/messages/plain';
 import { system } from '../flow/draft.ts';
 import { waveToRollBack } from '../upgrade/waves.ts';
-import { allowFailed, apply, begin, isOpen, send } from './apply.ts';
+import { allowFailed, apply, initialState, isOpen, send } from './apply.ts';
 import type { WaveOrder } from './contract.ts';
 import type { Member, WaveInput } from './state.ts';
 
@@ -45,7 +45,7 @@ export const resumeWave = (
     sites: sites.map(({ site }) => site),
     parent: { workflowId: upgrade.workflow.id },
   };
-  let state = { ...begin(input, now), members: sites.map(memberOf) };
+  let state = { ...initialState(input, now), members: sites.map(memberOf) };
   const open = state.members.filter(isOpen);
   if (open.length > 0) state.isInterrupted = true;
   if (wave.state === 'rolled-back') state.isBack = true;

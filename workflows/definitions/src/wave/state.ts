@@ -53,7 +53,7 @@ export type WorkflowState = {
 };
 
 export type ReducerEvent =
-  | { type: 'site'; told: SiteStatusReport }
+  | { type: 'site'; report: SiteStatusReport }
   | { type: 'started'; site: string; status: SiteStatus }
   /** The site's workflow has ended and returned `outcome`. */
   | { type: 'ended'; site: string; outcome?: SiteStatus; reason?: string }

@@ -30,40 +30,43 @@ import {
   siteUpgradeWorkflow,
 } from '../site-upgrade/contract.ts';
 import type { SiteUpgradeInput } from '../site-upgrade/state.ts';
-import { apply, begin, isOpen, nextDeadline } from './apply.ts';
+import { apply, initialState, isOpen, nextDeadline } from './apply.ts';
 import { type WaveOrder, waveOrderSignal, waveSignal } from './contract.ts';
-import { detailsOf } from './details.ts';
+import { currentDetails } from './details.ts';
 import type { ReducerEvent, WaveInput, WorkflowState } from './state.ts';
 
 /** Each site adds about 15 history events. */
 const historyLimit = 600;
 
 export const wave = (input: WaveInput, ...parts: Part[]): Promise<void> => {
-  const outside = CancellationScope.current();
-  return CancellationScope.nonCancellable(() => run(joined(input, parts), outside));
+  const rootScope = CancellationScope.current();
+  return CancellationScope.nonCancellable(() => run(joined(input, parts), rootScope));
 };
 
-const run = async (input: WaveInput, outside: CancellationScope): Promise<void> => {
+const run = async (input: WaveInput, rootScope: CancellationScope): Promise<void> => {
   const { tenant, upgrade, wave: terms, sites, parent } = input;
   const { workflowId } = workflowInfo();
   const waveLabel = waveName(terms.number, workflowDisplay());
-  const { state, feed, runLoop } = eventLoop<WorkflowState, ReducerEvent>(
-    input.carried ?? begin(input, Date.now()),
+  const { state, dispatch, runLoop } = eventLoop<WorkflowState, ReducerEvent>(
+    input.carried ?? initialState(input, Date.now()),
     {
       apply,
       nextDeadline,
-      details: (carried) => detailsOf(upgrade, carried),
+      details: (carried) => currentDetails(upgrade, carried),
       attributes: ({ record }) => ({ Phase: [record.told.blocked ? 'blocked' : record.told.state] }),
       name: `${upgrade} ${waveLabel}`,
       historyLimit,
     },
   );
-  setHandler(defineSignal<[SiteStatusReport]>(siteSignal), (told) => feed({ type: 'site', told }));
-  setHandler(defineSignal<[WaveOrder]>(waveOrderSignal), (order) => feed({ type: 'order', order }));
-  const tasks = backgroundTasks(feed);
+  setHandler(defineSignal<[SiteStatusReport]>(siteSignal), (report) => dispatch({ type: 'site', report }));
+  setHandler(defineSignal<[WaveOrder]>(waveOrderSignal), (order) => dispatch({ type: 'order', order }));
+  const tasks = backgroundTasks(dispatch);
   // Cancelling a wave aborts its upgrade, since the later waves depend on it.
-  outside.cancelRequested.catch(() => {
-    feed({ type: 'order', order: { name: 'abort', by: system, reason: english('run.cancelledInTemporal') } });
+  rootScope.cancelRequested.catch(() => {
+    dispatch({
+      type: 'order',
+      order: { name: 'abort', by: system, reason: english('run.cancelledInTemporal') },
+    });
     tasks.once('cancel', async () => {
       await getExternalWorkflowHandle(parent.workflowId)
         .cancel()
@@ -93,11 +96,15 @@ const run = async (input: WaveInput, outside: CancellationScope): Promise<void> 
       // A fallback: the child's final signal arrives first.
       void handle.result().then(
         (result: SiteUpgradeResult) =>
-          feed({ type: 'ended', site, ...(result.outcome === undefined ? {} : { outcome: result.outcome }) }),
+          dispatch({
+            type: 'ended',
+            site,
+            ...(result.outcome === undefined ? {} : { outcome: result.outcome }),
+          }),
         async (e: unknown) => {
           // The new workflow finds the site under way, and blocks it for a person.
           if (isTerminated(e) && patched('restart-lost-sites')) await start(site, { name: 'begin' });
-          else feed({ type: 'ended', site, reason: reasonOf(e) });
+          else dispatch({ type: 'ended', site, reason: reasonOf(e) });
         },
       );
       return true;
@@ -125,14 +132,14 @@ const run = async (input: WaveInput, outside: CancellationScope): Promise<void> 
   };
 
   const end = await runLoop({
-    startDue: (leaving) => {
+    startDue: (isContinuingAsNew) => {
       const { members, sending, paused, calledOff, closed, record } = state();
       for (const { id, site, order } of sending)
         tasks.once(`${id}`, async () => {
           await send(site, order);
           return { type: 'sent', id };
         });
-      if (leaving || paused || calledOff || closed || record.told.state === 'stopped') return;
+      if (isContinuingAsNew || paused || calledOff || closed || record.told.state === 'stopped') return;
       for (const { site, status } of members)
         if (status === 'planned')
           tasks.once(`start ${site}`, async () => {
@@ -149,5 +156,5 @@ const run = async (input: WaveInput, outside: CancellationScope): Promise<void> 
         .catch(() => undefined);
     },
   });
-  if (end === 'full') return continueAsNew<typeof wave>(...inParts({ ...input, carried: state() }));
+  if (end === 'history-full') return continueAsNew<typeof wave>(...inParts({ ...input, carried: state() }));
 };

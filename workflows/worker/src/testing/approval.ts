@@ -12,7 +12,7 @@ import { anApproval, aPolicy } from '@perennial/testkit/flow/an-approval';
 import { makeSignature, type Signing } from '@perennial/testkit/flow/sign';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import type { Client } from '@temporalio/client';
-import { waitFor } from '../replay/testing/played.ts';
+import { waitFor } from './wait-for.ts';
 
 export type Asked = { policy?: Partial<ApprovalPolicy>; parent?: string } & Partial<
   Omit<ApprovalRecord, 'policy'>

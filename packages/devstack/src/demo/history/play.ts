@@ -172,10 +172,10 @@ export const played = (
     const envelope = { ...said, id: `${no}-${seq}`, actor, receivedAt: at, requestId: 'demo-seed' };
     const refused = refusal(past.state(), envelope);
     if (refused) throw new Error(`the demo's ${no} refuses ${said.name}: ${refused.message}`);
-    past.feed({ type: 'command', envelope }, at);
+    past.dispatch({ type: 'command', envelope }, at);
   }
   past.until(end);
-  past.feed({ type: 'flushing' }, end);
+  past.dispatch({ type: 'flushing' }, end);
   const { record, events } = past.state();
   return { record, events: [event, ...events] };
 };

@@ -51,7 +51,7 @@ export const play = (over: Partial<ApprovalRecord> = {}) => {
   );
   let now = start;
   let count = 0;
-  const feed = (what: ReducerEvent): void => {
+  const dispatch = (what: ReducerEvent): void => {
     state = apply(state, what, now);
   };
   const last = (): Refusal | undefined => {
@@ -65,7 +65,7 @@ export const play = (over: Partial<ApprovalRecord> = {}) => {
     },
     /** The refusal, if it was one. */
     sign: (signed: Signed): Refusal | undefined => {
-      feed({ type: 'signed', signed: { ...signed, at: now }, requestId: 'r' });
+      dispatch({ type: 'signed', signed: { ...signed, at: now }, requestId: 'r' });
       return last();
     },
     tell: <N extends ApprovalCommand['name']>(
@@ -77,14 +77,14 @@ export const play = (over: Partial<ApprovalRecord> = {}) => {
       const head = { id: `c-${count}`, actor: actorOf(by), receivedAt: now, requestId: 'r' };
       const command = { ...head, name, body } as ApprovalCommand;
       const refusal = refusalOfCommand(state, command);
-      feed({ type: 'command', command });
+      dispatch({ type: 'command', command });
       return refusal;
     },
     wait: (ms: number) => {
       now += ms;
-      feed({ type: 'deadline' });
+      dispatch({ type: 'deadline' });
     },
-    feed,
+    dispatch,
     record: () => state.record,
     state: () => state.record.state,
     kinds: () => state.events.map((e) => e.kind),

@@ -20,11 +20,11 @@ import { calendars } from '@perennial/domain/sla/testing/clocks';
 import type { Outcome } from '../../approval/contract.ts';
 import type { StepResult } from '../activities.ts';
 import { refusalOf } from '../allow.ts';
-import { apply, begin } from '../apply.ts';
+import { apply, initialState } from '../apply.ts';
 import { nextDeadline } from '../deadlines.ts';
 import type { StepName, Work } from '../keys.ts';
 import type { ReducerEvent, WorkflowState } from '../state.ts';
-import { workOf } from '../work.ts';
+import { pendingWork } from '../work.ts';
 
 export const opening = Date.UTC(2026, 10, 2, 1);
 export const hash = 'a'.repeat(64);
@@ -85,13 +85,13 @@ export type Script = (work: Work, record: MigrationRecord) => StepResult | Error
  */
 export const play = (plan: Plan = aPlan(), hours?: KnownHours) => {
   let now = opening;
-  let state: WorkflowState = begin(
+  let state: WorkflowState = initialState(
     { record: anOpening(plan, hours ? { hours } : {}) },
     { id: 'migration/north/M-1', runId: 'r1' },
   );
   let ids = 0;
   const asked: string[] = [];
-  const feed = (what: ReducerEvent): void => {
+  const dispatch = (what: ReducerEvent): void => {
     const before = JSON.stringify(state);
     const next = apply(state, what, now);
     if (JSON.stringify(state) !== before) throw new Error('the reducer changed the old state');
@@ -113,11 +113,11 @@ export const play = (plan: Plan = aPlan(), hours?: KnownHours) => {
       body,
     } as MigrationCommand;
     const refusal = refusalOf(state, command);
-    if (!refusal) feed({ type: 'command', command });
+    if (!refusal) dispatch({ type: 'command', command });
     return refusal;
   };
   const outcome = (no: string, approvalState: Outcome['state'], over: Partial<Outcome> = {}): void =>
-    feed({
+    dispatch({
       type: 'approval',
       outcome: {
         no,
@@ -128,11 +128,11 @@ export const play = (plan: Plan = aPlan(), hours?: KnownHours) => {
         ...over,
       },
     });
-  const due = (): Work[] => workOf(state, now);
+  const due = (): Work[] => pendingWork(state, now);
   const answer = (work: Work, script: Script = () => undefined): void => {
     const said = script(work, state.record) ?? well[work.step] ?? passed;
     asked.push(work.table === undefined ? work.step : `${work.step} ${work.table}`);
-    feed(
+    dispatch(
       said instanceof Error
         ? { type: 'failed', key: work.key, reason: said.message }
         : { type: 'answered', key: work.key, answer: said },
@@ -143,7 +143,7 @@ export const play = (plan: Plan = aPlan(), hours?: KnownHours) => {
     const table = state.record.tables.find((t) => t.state === 'copying');
     if (!table) return false;
     const reason = fails(table.name);
-    feed({
+    dispatch({
       type: 'progress',
       progress: {
         load: loadOf(state.record),
@@ -160,9 +160,9 @@ export const play = (plan: Plan = aPlan(), hours?: KnownHours) => {
     return true;
   };
   const tellAll = (): void => {
-    for (const no of state.asking) feed({ type: 'asked', no });
+    for (const no of state.asking) dispatch({ type: 'approval-opened', no });
     for (const { no, command } of state.tell) {
-      feed({ type: 'told', id: command.id, no, gone: false });
+      dispatch({ type: 'signal-sent', id: command.id, no, gone: false });
       if (
         command.name === 'begin-execution' &&
         record().approvals.some((a) => a.no === no && a.state === 'approved')
@@ -189,7 +189,7 @@ export const play = (plan: Plan = aPlan(), hours?: KnownHours) => {
   const wait = (ms: number): void => {
     now += ms;
     const next = nextDeadline(state, now);
-    if (next && next.at <= now) feed({ type: 'deadline' });
+    if (next && next.at <= now) dispatch({ type: 'deadline' });
   };
   const blocked = (): Blocker[] => state.record.blockers;
   const planPhase = (): number | undefined => {
@@ -198,12 +198,12 @@ export const play = (plan: Plan = aPlan(), hours?: KnownHours) => {
     if (!clock) return undefined;
     const answer = plannedBy([planClock(phaseRequest(clock, now), calendars)]);
     const asked = { index: phases.length - 1, pauses: clock.pauses?.length ?? 0 };
-    feed({ type: 'phase-planned', ...asked, ...answer });
+    dispatch({ type: 'phase-planned', ...asked, ...answer });
     return answer.due.dueAt;
   };
   const game = {
     plan: planPhase,
-    feed,
+    dispatch,
     say,
     outcome,
     due,

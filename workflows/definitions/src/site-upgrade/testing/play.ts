@@ -14,7 +14,7 @@ import { aSite, opening } from '@perennial/domain/upgrade/testing/a-site';
 import { type Action, attemptOf, nextAction } from '../actions.ts';
 import type { Measurement, SiteResult } from '../activities.ts';
 import { refusalOf } from '../allow.ts';
-import { apply, begin } from '../apply.ts';
+import { apply, initialState } from '../apply.ts';
 import type { SiteOrder } from '../contract.ts';
 import { nextDeadline } from '../deadlines.ts';
 import type { ReducerEvent, WorkflowState } from '../state.ts';
@@ -68,7 +68,7 @@ export const play = (options: Options = {}) => {
   const terms = { ...siteTermsOf(plan), ...options.terms };
   let now = at;
   let ids = 0;
-  let state: WorkflowState = begin(
+  let state: WorkflowState = initialState(
     {
       record: aSite(site),
       terms,
@@ -80,7 +80,7 @@ export const play = (options: Options = {}) => {
     now,
   );
   const did: Played[] = [];
-  const feed = (what: ReducerEvent): void => {
+  const dispatch = (what: ReducerEvent): void => {
     const before = options.quick ? '' : JSON.stringify(state);
     const next = apply(state, what, now);
     if (!options.quick && JSON.stringify(state) !== before)
@@ -93,7 +93,7 @@ export const play = (options: Options = {}) => {
     }
     state = next;
   };
-  const order = (one: SiteOrder): void => feed({ type: 'order', order: one });
+  const order = (one: SiteOrder): void => dispatch({ type: 'order', order: one });
   const say = <N extends keyof SiteCommandBodies>(
     name: N,
     body: SiteCommandBodies[N],
@@ -102,7 +102,7 @@ export const play = (options: Options = {}) => {
     ids += 1;
     const command = { id: `c${ids}`, name, actor, receivedAt: now, requestId: 'test', body } as SiteCommand;
     const refusal = refusalOf(state, command);
-    if (!refusal) feed({ type: 'command', command });
+    if (!refusal) dispatch({ type: 'command', command });
     return refusal;
   };
 
@@ -129,7 +129,7 @@ export const play = (options: Options = {}) => {
     wait(end - now);
     if (state.current?.key !== current.key) return;
     if (scripted instanceof Error) {
-      feed({ type: 'failed', key: current.key, reason: scripted.message });
+      dispatch({ type: 'failed', key: current.key, reason: scripted.message });
       return;
     }
     const id = 'step' in action ? action.step.id : action.name;
@@ -138,7 +138,7 @@ export const play = (options: Options = {}) => {
       measured: { stock: '100' },
       ...more,
     };
-    feed({ type: 'answered', key: current.key, answer: found });
+    dispatch({ type: 'answered', key: current.key, answer: found });
   };
   /** Advances time, firing each deadline when it is due. */
   const wait = (ms: number): void => {
@@ -147,7 +147,7 @@ export const play = (options: Options = {}) => {
       const due = nextDeadline(state);
       if (!due || due.at > until) break;
       now = Math.max(now, due.at);
-      feed({ type: 'deadline' });
+      dispatch({ type: 'deadline' });
     }
     now = until;
   };
@@ -155,7 +155,7 @@ export const play = (options: Options = {}) => {
     const { record, release: { key = '' } = {} } = state;
     const results = [{ id: 'release', verdict, evidence: 'release said so', tookMs: 0 }];
     did.push({ name: 'release', attempt: record.attempt, from: now, to: now, back: false });
-    feed({ type: 'released', result: { type: 'answered', key, answer: { results } } });
+    dispatch({ type: 'released', result: { type: 'answered', key, answer: { results } } });
   };
   const askWindow = (): void => {
     const { asking, extra, terms: of } = state;
@@ -167,7 +167,7 @@ export const play = (options: Options = {}) => {
           .map((one) => ({ ...one, from: Math.max(one.from, now) }))
           .find(({ from, to }) => to - from >= needMs)
       : nextWindow({ ...schedule, windows }, earliestStart(state, now), needMs, { emergency: of.passFreeze });
-    feed({ type: 'window', key: asking.key, answer: window ? { window } : {} });
+    dispatch({ type: 'window', key: asking.key, answer: window ? { window } : {} });
   };
   /** Runs until idle, until a person is awaited, or until `until` returns true. */
   const run = (script: Script = () => undefined, until: () => boolean = () => false): void => {
@@ -191,7 +191,7 @@ export const play = (options: Options = {}) => {
     release,
     run,
     wait,
-    feed,
+    dispatch,
     did,
     start: (script?: Script, until?: () => boolean): void => {
       order({ name: 'begin' });

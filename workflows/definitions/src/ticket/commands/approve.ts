@@ -1,4 +1,4 @@
-import { beginVerifying, forgetRecord } from '../verification.ts';
+import { beginVerifying, clearChangeRecord } from '../verification.ts';
 import type { Handler } from './handler.ts';
 
 export const approve: Handler<'approve'> = (draft, { verdict, reason }, at) => {
@@ -11,6 +11,6 @@ export const approve: Handler<'approve'> = (draft, { verdict, reason }, at) => {
     reason,
   });
   if (verdict === 'approve') return beginVerifying(draft, at);
-  forgetRecord(draft);
+  clearChangeRecord(draft);
   record.state = 'in-progress';
 };

@@ -7,7 +7,7 @@ import { policyRefOf, startsWith } from '@perennial/domain/sla/policy/start/rule
 import type { Clock } from '@perennial/domain/sla/rules';
 import type { StricterSla } from '@perennial/domain/ticket/commands/rules';
 import { isStricter } from '@perennial/domain/ticket/rules';
-import { clockNamed, isLive, isMissed, markClock, putClock } from '../clocks.ts';
+import { clockNamed, isLive, isMissed, markForReplanning, putClock } from '../clocks.ts';
 import type { Draft } from '../draft.ts';
 import { relevel } from './relevel.ts';
 
@@ -27,7 +27,7 @@ const inherit = (draft: Draft, clock: Clock, cause: Cause): void => {
     revision: own?.revision ?? 1,
     revisions: own?.revisions ?? [],
   });
-  markClock(state, clock.name, cause);
+  markForReplanning(state, clock.name, cause);
 };
 
 /** Counting the stricter targets from this ticket's opening would create breaches that neither ticket had. */

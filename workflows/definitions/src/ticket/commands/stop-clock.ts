@@ -1,4 +1,4 @@
-import { clockNamed, markClock, putClock } from '../clocks.ts';
+import { clockNamed, markForReplanning, putClock } from '../clocks.ts';
 import type { Handler } from './handler.ts';
 
 /** Stops a clock whose goal is `manual`. */
@@ -9,7 +9,7 @@ export const stopClock: Handler<'stop-clock'> = (draft, { clock: name, note, can
     putClock(draft.state, { ...clock, state: 'cancelled' });
   else {
     putClock(draft.state, { ...clock, stoppedAt: Math.max(at, clock.startedAt) });
-    markClock(draft.state, name);
+    markForReplanning(draft.state, name);
   }
   // This clock may have been what prevented the ticket from closing.
   delete draft.state.recordAskedFor;

@@ -57,7 +57,7 @@ export const backgroundTasks = (machine: Machine, activities: Activities, displa
       .signal(commandSignal, command)
       // An approval whose workflow has closed is final.
       .catch(() => undefined);
-    return { type: 'approvalTold', id: command.id };
+    return { type: 'approvalSignalled', id: command.id };
   };
 
   const runChecks = async (attempt: number): Promise<ReducerEvent> => ({

@@ -17,7 +17,7 @@ import { type Outcome, outcomeSignal } from '../../approval/contract.ts';
 import { refusalFailure } from '../../flow/refusal.ts';
 import { requireTarget } from '../../flow/require-target.ts';
 import { actionRefusal } from '../action.ts';
-import { applied, overDuties, type Refusal } from '../allow.ts';
+import { isApplied, type Refusal, refuseForOpenDuties } from '../allow.ts';
 import { type CommandResult, flushUpdate, recordQuery, recoverSignal, reflushSignal } from '../contract.ts';
 import type { Machine } from './machine.ts';
 import { acceptDuringDuty, patchOf } from './patches.ts';
@@ -28,7 +28,7 @@ const refuse = (refused: Refusal | undefined): void => {
 
 const validate = ({ state }: Machine, command: AnyEnvelope): void => {
   requireTarget(state.record, command);
-  if (!applied(state, command)) refuse(actionRefusal(state, command));
+  if (!isApplied(state, command)) refuse(actionRefusal(state, command));
 };
 
 /** After a reset, the store may have another event under the number. Unconfirmed events are compared when they are written. */
@@ -43,10 +43,10 @@ const handle = async (machine: Machine, command: AnyEnvelope): Promise<CommandRe
   const { handover } = command;
   if (handover && isOwnEvent(machine, handover))
     machine.dispatch({ type: 'confirmed', seq: handover.storedSeq });
-  if (!applied(machine.state, command)) {
+  if (!isApplied(machine.state, command)) {
     const patch = patchOf(machine.state, command);
     const beforePatch = patch !== undefined && !patched(patch);
-    if (beforePatch && patch === acceptDuringDuty) refuse(overDuties(machine.state));
+    if (beforePatch && patch === acceptDuringDuty) refuse(refuseForOpenDuties(machine.state));
     machine.dispatch({ type: 'command', envelope: command, beforePatch });
   }
   const { seq } = machine.state.record;

@@ -22,7 +22,7 @@ export const play = (of: ATicket = {}) => {
   const past = pastOf({ record, terms }, (requests) =>
     requests.map((request) => planClock(request, of.calendars)),
   );
-  const { state, feed } = past;
+  const { state, dispatch } = past;
   const log: TicketEvent[] = [event];
   const calls: { clock: string; round: number; step: ClockStep }[] = [];
   const game = {
@@ -34,7 +34,7 @@ export const play = (of: ATicket = {}) => {
     log,
     /** Each escalation step as it was when its recipient was looked up. */
     calls,
-    feed,
+    dispatch,
     until: (now: number) => {
       past.until(now);
       return game;
@@ -43,9 +43,9 @@ export const play = (of: ATicket = {}) => {
     flush: () => {
       const { events } = state();
       if (events.length === 0) return;
-      feed({ type: 'flushing' }, past.latest());
+      dispatch({ type: 'flushing' }, past.latest());
       log.push(...events);
-      feed({ type: 'flushed', seq: state().record.seq }, past.latest());
+      dispatch({ type: 'flushed', seq: state().record.seq }, past.latest());
     },
     answerCalls: (now: number, called: string[] = ['chen-jie']) =>
       past.answerCalls(now, called, ({ clock: name, index }) => {
@@ -62,7 +62,7 @@ export const play = (of: ATicket = {}) => {
     ): Refusal | undefined => {
       const envelope = aCommand(name, body, { receivedAt: at, actor: over.actor ?? agent });
       const no = refusal(state(), envelope);
-      if (!no) feed({ type: 'command', envelope }, over.deliveredAt ?? at);
+      if (!no) dispatch({ type: 'command', envelope }, over.deliveredAt ?? at);
       return no;
     },
   };

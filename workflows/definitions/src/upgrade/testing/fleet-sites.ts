@@ -6,7 +6,7 @@ import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { aSite } from '@perennial/domain/upgrade/testing/a-site';
 import { nextAction } from '../../site-upgrade/actions.ts';
-import { apply as applySite, begin as beginSite } from '../../site-upgrade/apply.ts';
+import { apply as applySite, initialState as beginSite } from '../../site-upgrade/apply.ts';
 import type { SiteOrder, SiteStatusReport } from '../../site-upgrade/contract.ts';
 import { countKey } from '../../site-upgrade/hold.ts';
 import { reportKey } from '../../site-upgrade/parent-reporter.ts';

@@ -14,7 +14,7 @@ import type { Options, World } from './fleet-world.ts';
 export const fleetSteps = (
   world: World,
   { sites, step, noticeMs = 0 }: Options,
-  feed: (what: ReducerEvent) => void,
+  dispatch: (what: ReducerEvent) => void,
 ) => {
   let planned: PlannedWave[] = [];
   const sitesOf = (wave: WaveRun): string[] =>
@@ -31,7 +31,7 @@ export const fleetSteps = (
     const scripted = step?.(name);
     const key = keyOf(world.run, name);
     if (scripted instanceof Error) {
-      feed({ type: 'failed', key, reason: scripted.message });
+      dispatch({ type: 'failed', key, reason: scripted.message });
       return;
     }
     const answer: StepAnswer = { findings: [], ...scripted };
@@ -58,7 +58,7 @@ export const fleetSteps = (
       answer.rolloutMs = Math.ceil(1.25 * (ends - until));
     }
     if (name === 'judgeRehearsal') answer.rehearsedMs = 7 * minute;
-    feed({ type: 'answered', key, answer });
+    dispatch({ type: 'answered', key, answer });
   };
 
   return { sitesOf, toTime, answerStep };

@@ -28,11 +28,15 @@ import { refusalOf as siteRefusalOf } from '../../site-upgrade/allow.ts';
 import type { SiteOrder } from '../../site-upgrade/contract.ts';
 import { nextDeadline as siteDeadline } from '../../site-upgrade/deadlines.ts';
 import { lead, minute } from '../../site-upgrade/testing/play.ts';
-import { apply as applyWave, begin as beginWave, nextDeadline as waveDeadline } from '../../wave/apply.ts';
+import {
+  apply as applyWave,
+  initialState as beginWave,
+  nextDeadline as waveDeadline,
+} from '../../wave/apply.ts';
 import type { WorkflowState as Wave, ReducerEvent as WaveHappening } from '../../wave/state.ts';
 import { nextStep } from '../advance.ts';
 import { refusalOf } from '../allow.ts';
-import { apply, begin } from '../apply.ts';
+import { apply, initialState } from '../apply.ts';
 import { nextDeadline } from '../deadlines.ts';
 import { hasBegun } from '../draft.ts';
 import type { ReducerEvent } from '../state.ts';
@@ -45,13 +49,13 @@ export const playFleet = (options: Options) => {
   const opening = { tenant: 'north', no: 'U-1', plan, planHash: 'a'.repeat(64), hours };
   const author = { id: 'author', name: 'Author' };
   const { record } = openUpgrade({ ...opening, author, workflowId: 'u', requestId: 'test' }, at);
-  const run = begin({ record }, { id: 'u', runId: 'r' });
+  const run = initialState({ record }, { id: 'u', runId: 'r' });
   const world: World = { now: at, run, plan, plans: new Map([[opening.planHash, plan]]) };
   let ids = 0;
   const waves = new Map<number, Wave>();
   let rehearsed = 0;
 
-  const feed = (what: ReducerEvent): void => {
+  const dispatch = (what: ReducerEvent): void => {
     world.run = apply(world.run, what, world.now);
   };
   const feedWave = (number: number, what: WaveHappening): void => {
@@ -61,12 +65,16 @@ export const playFleet = (options: Options) => {
   const { members, did, feedSite, startSite, orderSite, settleSite, endOf, finish } = fleetSites(
     world,
     options,
-    (wave, told) => (wave === 0 ? feed({ type: 'site', told }) : feedWave(wave, { type: 'site', told })),
+    (wave, told) =>
+      wave === 0 ? dispatch({ type: 'site', report: told }) : feedWave(wave, { type: 'site', report: told }),
   );
-  const { sitesOf, toTime, answerStep } = fleetSteps(world, options, feed);
+  const { sitesOf, toTime, answerStep } = fleetSteps(world, options, dispatch);
 
   const outcome = (no: string, state: Outcome['state']): void =>
-    feed({ type: 'approval', outcome: { no, state, at: world.now, breakGlass: false, mayNotExecute: [] } });
+    dispatch({
+      type: 'approval',
+      outcome: { no, state, at: world.now, breakGlass: false, mayNotExecute: [] },
+    });
 
   /** Runs all instantaneous work and returns whether there was any. */
   const settleRun = (): boolean => {
@@ -79,7 +87,7 @@ export const playFleet = (options: Options) => {
     ) {
       const answer = plannedBy([planClock(phaseRequest(clock, world.now), calendars)]);
       const asked = { index: world.run.record.phases.length - 1, pauses: clock.pauses?.length ?? 0 };
-      feed({ type: 'phase-planned', ...asked, ...answer });
+      dispatch({ type: 'phase-planned', ...asked, ...answer });
       return true;
     }
     const name = nextStep(world.run);
@@ -89,13 +97,13 @@ export const playFleet = (options: Options) => {
     }
     const [no] = world.run.asking;
     if (no !== undefined) {
-      feed({ type: 'asked', no });
+      dispatch({ type: 'approval-opened', no });
       if (signs) outcome(no, 'approved');
       return true;
     }
     const [telling] = world.run.tell;
     if (telling) {
-      feed({ type: 'told', id: telling.command.id, no: telling.no, gone: false });
+      dispatch({ type: 'signal-sent', id: telling.command.id, no: telling.no, gone: false });
       if (telling.command.name === 'begin-execution') outcome(telling.no, 'executing');
       return true;
     }
@@ -115,12 +123,12 @@ export const playFleet = (options: Options) => {
       const input = { tenant: 'north', upgrade: 'U-1', sites: of, parent: { workflowId: 'u' }, wave: begun };
       waves.set(begun.number, beginWave(input, world.now));
       const endsAt = waveEnd(toTime(begun), world.now, paceOf(siteTermsOf(world.plan), 7 * minute));
-      feed({ type: 'wave-timed', wave: begun.number, endsAt });
+      dispatch({ type: 'wave-timed', wave: begun.number, endsAt });
       return true;
     }
     const [sending] = world.run.sending;
     if (!sending) return false;
-    feed({ type: 'sent', id: sending.id });
+    dispatch({ type: 'sent', id: sending.id });
     const { wave, order } = sending;
     if (wave !== 0) feedWave(wave, { type: 'order', order });
     else if (order.name !== 'go-on' && order.name !== 'close') feedSite(site, { type: 'order', order });
@@ -144,7 +152,7 @@ export const playFleet = (options: Options) => {
     }
     if (!wave.reflush) return false;
     feedWave(number, { type: 'flushing' });
-    feed({ type: 'wave', told: wave.record.told });
+    dispatch({ type: 'wave', report: wave.record.told });
     feedWave(number, { type: 'flushed', seq: 0 });
     return true;
   };
@@ -171,7 +179,7 @@ export const playFleet = (options: Options) => {
   };
   const pass = (): void => {
     const due = (instant: number | undefined): boolean => instant !== undefined && instant <= world.now;
-    if (due(nextDeadline(world.run)?.at)) feed({ type: 'deadline' });
+    if (due(nextDeadline(world.run)?.at)) dispatch({ type: 'deadline' });
     for (const [number, wave] of waves)
       if (due(waveDeadline(wave)?.at)) feedWave(number, { type: 'deadline' });
     for (const [site, member] of members) {
@@ -197,6 +205,16 @@ export const playFleet = (options: Options) => {
     throw new Error('it never ends');
   };
 
+  /** Lets time pass while the upgrade waits for people. */
+  const idleUntil = (end: number): void => {
+    settle();
+    for (let next = nextInstant(); next !== undefined && next <= end; next = nextInstant()) {
+      world.now = next;
+      pass();
+      settle();
+    }
+  };
+
   const say = <N extends UpgradeCommandName>(
     name: N,
     body: UpgradeCommandBodies[N],
@@ -212,7 +230,7 @@ export const playFleet = (options: Options) => {
       body,
     } as UpgradeCommand;
     const refusal = refusalOf(world.run, command);
-    if (!refusal) feed({ type: 'command', command });
+    if (!refusal) dispatch({ type: 'command', command });
     return refusal;
   };
   /** Sends a command to a site whose wave has started. */
@@ -247,9 +265,10 @@ export const playFleet = (options: Options) => {
     /** Adds a planned site before its wave starts. */
     enter: (site: string, wave: number): void => startSite(site, wave, false),
     go,
+    idleUntil,
     did,
     outcome,
-    feed,
+    dispatch,
     feedSite,
     state: () => world.run,
     record: () => world.run.record,

@@ -1,6 +1,6 @@
 /** Workers for migrations with scripted activities, on queues of their own at the shared server. */
 import { randomUUID } from 'node:crypto';
-import { begin } from '@perennial/definitions/migration/apply';
+import { initialState } from '@perennial/definitions/migration/apply';
 import { type MigrationInput, migrationWorkflow } from '@perennial/definitions/migration/contract';
 import type { WorkflowState } from '@perennial/definitions/migration/state';
 import { inParts } from '@perennial/domain/flow/parts/rules';
@@ -62,7 +62,7 @@ export const startMigrationWorld = async (server: Server) => {
       Date.now(),
     );
     const input: MigrationInput = { record };
-    if (carried) input.carried = carried(begin(input, { id: workflowId, runId: '' }));
+    if (carried) input.carried = carried(initialState(input, { id: workflowId, runId: '' }));
     await by.workflow.start(migrationWorkflow, { workflowId, taskQueue, args: inParts(input) });
     const handle = client.workflow.getHandle(workflowId);
     const say = <N extends MigrationCommandName>(command: N, body: MigrationCommandBodies[N], actor = lead) =>

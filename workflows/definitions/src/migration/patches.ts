@@ -2,7 +2,7 @@ import { patched } from '@temporalio/workflow';
 import type { WorkflowState } from './state.ts';
 
 /** Gives a run that an earlier release opened the checks added since, from the first event after the upgrade. */
-export const upgraded = (state: WorkflowState): WorkflowState => {
+export const withFullChecks = (state: WorkflowState): WorkflowState => {
   const { record } = state;
   if (record.terms.fullChecks || !patched('full-checks')) return state;
   return { ...state, record: { ...record, terms: { ...record.terms, fullChecks: true } } };
