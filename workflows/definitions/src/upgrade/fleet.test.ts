@@ -131,6 +131,27 @@ test('a wave stops at its threshold until it is resumed or the site is retried',
   expect(fleet.record()).toMatchObject({ outcome: 'closed', sites: { 'done': 11, 'rolled-back': 1 } });
 });
 
+test('a stopped wave holds a site with a later window, even if all its sites may run at once', () => {
+  const saturdays: SiteSchedule = {
+    ...always,
+    windows: { ...always.windows, weekly: [{ days: ['sat'], from: '22:00', to: '04:00' }] },
+  };
+  const fleet = begun({
+    plan: aPlan({ waves: [{ name: 'all', take: { rest: true }, parallel: 5 }] }),
+    sites: [{ id: 'first' }, { id: 'second' }, { id: 'later', schedule: saturdays }],
+    script: bad('second'),
+  });
+  fleet.go();
+  expect(fleet.record().waves[0]).toMatchObject({ state: 'stopped' });
+  fleet.idleUntil(at + 20 * day);
+  expect(fleet.did.filter(({ site }) => site === 'later')).toEqual([]);
+  expect([fleet.siteOf('first').state, fleet.siteOf('second').state]).toEqual(['done', 'rolled-back']);
+
+  fleet.say('retry', {});
+  fleet.go();
+  expect(fleet.record()).toMatchObject({ outcome: 'closed', sites: { 'done': 2, 'rolled-back': 1 } });
+});
+
 test('as many as a wave allows may fail in it', () => {
   const fleet = begun({ script: bad('site-7') });
   fleet.go();

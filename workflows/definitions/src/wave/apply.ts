@@ -17,6 +17,10 @@ export const isOpen = ({ status }: Pick<Member, 'status'>): boolean => !siteEndS
 const hasFailed = ({ status }: Member): boolean =>
   status === 'troubled' || status === 'rolled-back' || status === 'failed';
 
+/** Whether sites must ask the wave before they begin: to limit their concurrency, or because failures may stop it. */
+export const needsSlots = ({ parallel, maxFailed }: WaveInput['wave'], sites: number): boolean =>
+  sites > Math.min(parallel, maxFailed + 1);
+
 /** Tolerates the failures so far, which the person resuming the wave has seen. */
 export const allowFailed = (state: WorkflowState): void => {
   state.allowed = Math.max(state.allowed, state.members.filter(hasFailed).length);

@@ -30,7 +30,7 @@ import {
   siteUpgradeWorkflow,
 } from '../site-upgrade/contract.ts';
 import type { SiteUpgradeInput } from '../site-upgrade/state.ts';
-import { apply, initialState, isOpen, nextDeadline } from './apply.ts';
+import { apply, initialState, isOpen, needsSlots, nextDeadline } from './apply.ts';
 import { type WaveOrder, waveOrderSignal, waveSignal } from './contract.ts';
 import { currentDetails } from './details.ts';
 import type { ReducerEvent, WaveInput, WorkflowState } from './state.ts';
@@ -77,8 +77,9 @@ const run = async (input: WaveInput, rootScope: CancellationScope): Promise<void
   });
   const idOf = (site: string): string => `site-upgrade/${tenant}/${upgrade}/${site}`;
 
-  /** No slots are needed if all sites fit within the concurrency limit. */
-  const isFree = sites.length <= terms.parallel;
+  // Before the patch, a wave within its concurrency limit had no slots, and so could not hold back a site.
+  const isFree =
+    !needsSlots(terms, sites.length) || (sites.length <= terms.parallel && !patched('slots-in-small-waves'));
 
   /** The child survives continue-as-new and signals its outcome. Returns false if it was already running. */
   const start = async (site: string, order: SiteOrder): Promise<boolean> => {

@@ -31,6 +31,7 @@ import { lead, minute } from '../../site-upgrade/testing/play.ts';
 import {
   apply as applyWave,
   initialState as beginWave,
+  needsSlots,
   nextDeadline as waveDeadline,
 } from '../../wave/apply.ts';
 import type { WorkflowState as Wave, ReducerEvent as WaveHappening } from '../../wave/state.ts';
@@ -136,7 +137,7 @@ export const playFleet = (options: Options) => {
   };
 
   const settleWave = (number: number, wave: Wave): boolean => {
-    const isFree = wave.members.length <= wave.terms.parallel;
+    const isFree = !needsSlots(wave.terms, wave.members.length);
     const [sending] = wave.sending;
     if (sending) {
       feedWave(number, { type: 'sent', id: sending.id });
