@@ -28,6 +28,7 @@ export const layerTests: Record<string, string[]> = {
     'packages/operator/src/settings/*',
     'services/console/src/web/features/manual/*',
   ],
+  'workflows/README.md': ['workflows/definitions/src/readme.test.ts', 'packages/testkit/src/docs/*'],
   'deploy/**': ['packages/operator/src/deploy/*'],
   '**/env.ts': ['packages/operator/src/settings/*'],
   '**/messages/**': ['packages/messages/src/**'],

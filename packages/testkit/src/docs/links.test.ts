@@ -33,7 +33,7 @@ const brokenLinks = (file: string): string[] => linksOf(file).filter((link) => i
 const root = rootOf();
 
 test('every relative link and anchor of the README, the changelog and the manual resolves', () => {
-  const pages = globSync(['README.md', 'CHANGELOG.md', 'docs/**/*.md'], { cwd: root });
+  const pages = globSync(['README.md', 'CHANGELOG.md', 'workflows/README.md', 'docs/**/*.md'], { cwd: root });
   expect(pages).toContain('docs/zh-CN/README.md');
   expect(pages.flatMap((page) => brokenLinks(join(root, page)).map((link) => `${page}: ${link}`))).toEqual(
     [],
