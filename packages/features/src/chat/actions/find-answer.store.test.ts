@@ -1,4 +1,4 @@
-/** The figures in docs/service-desk/chat.md. Articles and questions are model-written and model-labelled. */
+/** The figures in docs/develop/tested.md. Articles and questions are model-written and model-labelled. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { takeArticleStep } from '@perennial/domain/article/steps';
