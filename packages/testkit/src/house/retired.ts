@@ -82,7 +82,11 @@ const retiredWays: RetiredWay[] = [
   },
   {
     pattern: /\.watch(<[^(]*>)?\((\[|pipeline)|\bwake: \(\) => /,
-    allowed: [/^packages\/(store\/src\/queue\/changes|service-kit\/src\/poll)\.ts$/],
+    allowed: [
+      /^packages\/(store\/src\/queue\/changes|service-kit\/src\/poll)\.ts$/,
+      // A workflow's own event loop reads no queue.
+      /^workflows\/definitions\//,
+    ],
     rule: 'wake a loop by giving poll() the wakeUps of store.queues',
   },
   {

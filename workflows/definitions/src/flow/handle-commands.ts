@@ -56,17 +56,17 @@ export const handleCommands = <S extends Written, C extends Targeted & { id: str
         : msg('run.refusedBecause', { refusal: refusals[refusal], detail }),
     );
   const validate = (command: C): void => {
-    const now = state();
-    if (now === undefined) return;
-    requireTarget(now.record, command);
-    if (isApplied(now, command)) return;
-    const refusal = refusalOf(now, command);
-    if (refusal) throw refused(refusal, refusalDetail?.(now, command, refusal));
+    const current = state();
+    if (current === undefined) return;
+    requireTarget(current.record, command);
+    if (isApplied(current, command)) return;
+    const refusal = refusalOf(current, command);
+    if (refusal) throw refused(refusal, refusalDetail?.(current, command, refusal));
   };
   const loadedState = (): S => {
-    const now = state();
-    if (now === undefined) throw new Error('a command was applied before the state was loaded');
-    return now;
+    const current = state();
+    if (current === undefined) throw new Error('a command was applied before the state was loaded');
+    return current;
   };
   const handleUpdate = async (
     command: C,

@@ -43,7 +43,8 @@ export const workTracker = <W extends { key: string }, A>(
   };
 
   return {
-    keep: (wanted: readonly W[], mayBegin: boolean): void => {
+    /** Cancels the running work that is not `wanted`, and starts the rest. */
+    reconcile: (wanted: readonly W[], mayBegin: boolean): void => {
       for (const [key, scope] of running) {
         if (wanted.some((w) => w.key === key)) continue;
         running.delete(key);

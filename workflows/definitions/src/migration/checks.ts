@@ -52,8 +52,8 @@ export const catchUpAgain = ({ delta }: MigrationRecord): void => {
   delete delta.restMs;
 };
 
-/** Call it before the blockers of checks are cleared. */
-export const finishRound = (state: WorkflowState): void => {
+/** Applies the source's latest changes before failed checks are repeated. Call it before their blockers are cleared. */
+export const catchUpBeforeRetry = (state: WorkflowState): void => {
   const { record } = state;
   if (record.phase === 'delta' && record.terms.fullChecks && nextCheck(state).length === 0)
     catchUpAgain(record);

@@ -9,7 +9,7 @@ import { system } from '../flow/draft.ts';
 import { beginExecution, gateOf, withdrawAll } from '../flow/gates.ts';
 import { excludeTime } from '../flow/phase-clock.ts';
 import { endRun, enterPhase } from './advance.ts';
-import { finishRound, forgetChecks } from './checks.ts';
+import { catchUpBeforeRetry, forgetChecks } from './checks.ts';
 import { backOut } from './cutover.ts';
 import type { About, Draft } from './draft.ts';
 import { editPlan } from './edit-plan.ts';
@@ -56,7 +56,7 @@ const skipCleanUp = ({ state: { record }, emit }: Draft, about: About, reason: s
 
 const retry = (draft: Draft, about: About, { body: { table, note } }: Of<'retry'>): void => {
   const { record } = draft.state;
-  finishRound(draft.state);
+  catchUpBeforeRetry(draft.state);
   // Users have worked on the new system meanwhile, so the old deadline must not switch them back.
   if (record.phase === 'smoke' && record.cutover && interruptionOf(record))
     record.cutover.deadlineAt = draft.now + record.terms.freezeMs;

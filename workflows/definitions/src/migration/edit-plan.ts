@@ -3,7 +3,7 @@ import type { MigrationCommandBodies } from '@perennial/domain/migration/run/com
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { voidAll } from '../flow/gates.ts';
 import { enterPhase } from './advance.ts';
-import { finishRound } from './checks.ts';
+import { catchUpBeforeRetry } from './checks.ts';
 import type { About, Draft } from './draft.ts';
 import { requestApproval } from './gates.ts';
 import { keepsRows } from './keeps-rows.ts';
@@ -20,7 +20,7 @@ export const editPlan = (draft: Draft, about: About, edit: MigrationCommandBodie
   const data = { old: record.planHash, new: planHash, version: planVersion };
   const keeps = keepsRows(record, edit);
   if (keeps) {
-    finishRound(draft.state);
+    catchUpBeforeRetry(draft.state);
     record.copiedBy ??= record.planHash;
     record.blockers = withoutObsolete(record);
   } else Object.assign(record, { blockers: [], risks: [], tables: [], rehearsals: [] });

@@ -138,7 +138,7 @@ export const startWork = ({ state, dispatch, taskQueue, heartbeatMs, records }: 
   const startDue = (isContinuingAsNew: boolean): void => {
     const { record, asking, tell: signals, risks } = state();
     const mayBegin = !isContinuingAsNew && record.pausedAt === undefined;
-    steps.keep(pendingWork(state(), Date.now()), mayBegin);
+    steps.reconcile(pendingWork(state(), Date.now()), mayBegin);
     startCopies(record, mayBegin);
     if ((nextSlotCheckAt(record) ?? Infinity) <= Date.now())
       tasks.once(`slot/${record.delta?.slot?.checkedAt}`, () => watchSlot(record));

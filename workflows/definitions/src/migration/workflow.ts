@@ -11,10 +11,10 @@
  * 5. cut-over, smoke: freeze the source, apply its last changes, verify, switch users over, and run the smoke checks.
  *    If a step fails or the freeze runs out, the steps so far are undone in reverse order (`cutover.ts`). Users are then
  *    on the old system again, and the run is blocked in go-no-go.
- * 6. hypercare: replicate the new system's writes to the old one, so that a person can still roll back (`rollback.ts`).
+ * 6. hypercare: for a set time, replicate the new system's writes to the old one, so that a rollback loses none (`rollback.ts`).
  *
- * All rules are in a pure reducer, `apply.ts`: `advance.ts` changes the phase, and `work.ts` lists each phase's activities.
- * This file connects the reducer to Temporal.
+ * This file connects Temporal to a pure reducer, `apply.ts`. `allow.ts` validates commands, `advance.ts` changes the phase,
+ * and `work.ts` lists each phase's activities.
  */
 
 import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';

@@ -48,7 +48,7 @@ export const holdWork = ({
   return {
     startDue: (isContinuingAsNew) => {
       const key = countKey(state());
-      counts.keep(key ? [{ key }] : [], !isContinuingAsNew);
+      counts.reconcile(key ? [{ key }] : [], !isContinuingAsNew);
       const { asking = [], tell = [] } = state().gate ?? {};
       for (const no of asking) tasks.once(no, () => open(no));
       for (const one of tell)

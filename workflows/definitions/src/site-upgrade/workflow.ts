@@ -180,12 +180,12 @@ const run = async (input: SiteUpgradeInput, rootScope: CancellationScope): Promi
       const { current, asking, release, isResumable, events, reflush } = state();
       const awaitsStore = isResumable && (events.length > 0 || reflush);
       const action = nextAction(state());
-      actions.keep(
+      actions.reconcile(
         current && action && !action.task ? [{ key: current.key, deed: action, current }] : [],
         !isContinuingAsNew && !awaitsStore,
       );
-      windows.keep(asking ? [asking] : [], !isContinuingAsNew);
-      releases.keep(release ? [release] : [], !isContinuingAsNew && !awaitsStore);
+      windows.reconcile(asking ? [asking] : [], !isContinuingAsNew);
+      releases.reconcile(release ? [release] : [], !isContinuingAsNew && !awaitsStore);
       held.startDue(isContinuingAsNew);
       told.startDue();
     },

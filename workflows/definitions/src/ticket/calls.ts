@@ -7,7 +7,7 @@ import type { Draft } from './draft.ts';
 import { escalate } from './escalate.ts';
 import type { CallOutcome, StepCall, TicketState } from './state.ts';
 
-export const queueCall = ({ wanted }: TicketState, call: StepCall): void => {
+export const queueEscalation = ({ wanted }: TicketState, call: StepCall): void => {
   wanted.calls = [...(wanted.calls ?? []), call];
 };
 
@@ -20,7 +20,7 @@ const moveOn = (draft: Draft, clock: Clock, index: number): void => {
     return;
   }
   fire(clock, step, step.dueAt ?? draft.now);
-  queueCall(draft.state, { clock: clock.name, index: next, at: draft.now });
+  queueEscalation(draft.state, { clock: clock.name, index: next, at: draft.now });
 };
 
 const isSame = (a: StepCall, b: StepCall): boolean =>

@@ -3,7 +3,7 @@
 import { fire, nextInstant, stepsDue, warningsDue } from '@perennial/domain/sla/clock/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
-import { queueCall } from './calls.ts';
+import { queueEscalation } from './calls.ts';
 import { copyingUntil } from './clocks.ts';
 import { closeUnlessOwed } from './close-unless-owed.ts';
 import { endHold } from './commands/resume.ts';
@@ -79,7 +79,7 @@ const queueEscalations = ({ state, now }: Draft, clock: Clock): void => {
   for (const { index, at } of stepsDue(clock, now)) {
     const step = clock.steps[index];
     if (step) fire(clock, step, at);
-    queueCall(state, { clock: clock.name, index, at });
+    queueEscalation(state, { clock: clock.name, index, at });
   }
 };
 

@@ -5,15 +5,15 @@
  * a fix and verify it. Each of these commands is an update, which a validator refuses if the ticket's state forbids it.
  *
  * One timer waits for the nearest deadline. By default a clock warns at 50 % and 80 % of its target. At 100 % it records a
- * breach and escalates: to the people of the contract's escalation steps, or else to the group's lead and then the manager.
+ * breach and escalates to the group's lead and then the manager, unless the contract has escalation steps of its own.
  * A breach does not change the ticket's state.
  *
  * A fix that needs signatures starts an `approval` child workflow. Once the fix is approved, it is verified by function,
- * data and regression checks. A failed check rolls it back and returns the ticket to `in-progress`. If all pass, the ticket
- * is resolved. It closes when the customer accepts, or by itself after the contract's period.
+ * data and regression checks. A failed check starts the fix's rollback, and the ticket returns to `in-progress`. If all
+ * pass, it is resolved. Once it has its change record, it closes when the customer accepts or the contract's period ends.
  *
- * All rules are in a pure reducer, `apply.ts`. Commands, deadlines and the results of activities are dispatched to it as
- * events. The loop below does the work that the resulting state asks for.
+ * `allow.ts` validates the commands. They are dispatched as events to a pure reducer, `apply.ts`, as are deadlines and the
+ * results of activities. The loop below does the work that the resulting state asks for.
  */
 
 import { type Display, defaultDisplay, describedAs } from '@perennial/domain/flow/display/rules';

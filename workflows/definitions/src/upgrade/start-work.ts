@@ -210,7 +210,7 @@ export const startWork = ({ state, dispatch, wake }: Deps) => {
     const { record, asking, tell, sending, rehearsal, epoch } = now;
     const step = nextStep(now);
     const mayBegin = !isContinuingAsNew && record.pausedAt === undefined;
-    steps.keep(step ? [{ key: keyOf(now, step), step }] : [], mayBegin);
+    steps.reconcile(step ? [{ key: keyOf(now, step), step }] : [], mayBegin);
     if (rehearsal === 'running' && mayBegin)
       tasks.once(`rehearse/${epoch}`, () => open(0, () => startStaging({ name: 'again' })));
     if (record.staging === 'following' && record.outcome === undefined && mayBegin)

@@ -7,13 +7,13 @@
  * 2. rehearsal: upgrade a staging site or a scratch copy and roll it back, in a `site-upgrade` child workflow.
  * 3. approval, notice: have the plan signed, notify the customers, and wait for the notice period.
  * 4. rollout: run the waves one after another. Each is a `wave` child workflow, with a `site-upgrade` for each site.
- *    A site waits for its maintenance window, is backed up, upgraded and verified, and rolls itself back if a check fails.
- *    When more sites of a wave fail than the plan allows (by default none), the wave stops: sites that are under way
+ *    A site waits for its maintenance window, is backed up, upgraded and verified, and rolls back if it fails while offline.
+ *    When more sites of a wave roll back than the plan allows (by default none), the wave stops: sites that are under way
  *    finish, no other goes offline, and upgraded sites keep the new version. A person then retries, rolls back or aborts.
  * 5. review: report the sites that need manual recovery, and close.
  *
- * All rules are in a pure reducer, `apply.ts`: `advance.ts` changes the phase, and `waves.ts` starts and stops the waves.
- * This file connects the reducer to Temporal.
+ * This file connects Temporal to a pure reducer, `apply.ts`. `allow.ts` validates commands, `advance.ts` changes the phase,
+ * and `waves.ts` starts and stops the waves.
  */
 
 import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';
