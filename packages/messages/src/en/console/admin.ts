@@ -150,6 +150,7 @@ export const admin = {
   'adminTab.start': 'Set-up checklist',
   'list.filter': 'Filter',
   'list.more': 'Show more',
+  'list.truncated': 'Showing the first {n} of {all}. Filter or search to find the others.',
   'list.noMatch': 'No matches',
   'list.noMatchHint': 'Try fewer or different words.',
   'page.chat': 'Chat',

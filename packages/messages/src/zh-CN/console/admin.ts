@@ -151,6 +151,7 @@ export const admin = {
   'adminTab.start': '初始设置',
   'list.filter': '筛选',
   'list.more': '显示更多',
+  'list.truncated': '仅显示 {all} 条中的前 {n} 条，其余请通过筛选或搜索查找。',
   'list.noMatch': '没有匹配的记录',
   'list.noMatchHint': '请减少或更换关键词。',
   'page.chat': '在线客服',

@@ -1,5 +1,5 @@
 /** A list's loading, error and empty states, and its button for the next page. */
-import { Button } from '@mantine/core';
+import { Button, Text } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useT } from '../i18n/hooks.ts';
 import { Failed, Loading } from './state.tsx';
@@ -27,6 +27,17 @@ export const ShowMore = ({ query }: { query: ListQuery<unknown> }) => {
     >
       {t('list.more')}
     </Button>
+  );
+};
+
+/** For a list that has a limit and no pages: says so if rows are left out. */
+export const Truncated = ({ list }: { list: { items: readonly unknown[]; total: number } | undefined }) => {
+  const t = useT();
+  if (!list || list.total <= list.items.length) return null;
+  return (
+    <Text size="sm" c="dimmed">
+      {t('list.truncated', { n: list.items.length, all: list.total })}
+    </Text>
   );
 };
 

@@ -8,6 +8,7 @@ import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { When } from '../../parts/instant.tsx';
 import { PathLink, TextLink } from '../../parts/links.tsx';
 import { Note } from '../../parts/note.tsx';
+import { Truncated } from '../../parts/paged-list.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { useFieldRequests } from '../field-work/index.ts';
@@ -157,6 +158,7 @@ export const OpenTickets = () => {
           </Group>
         </Group>
       ))}
+      <Truncated list={data} />
     </Section>
   );
 };

@@ -11,7 +11,7 @@ import { usePagedList } from '../../../api/paging.ts';
 import { queries, reporting } from '../../../api/reporting.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { PageTitle } from '../../../parts/page-title.tsx';
-import { PagedList } from '../../../parts/paged-list.tsx';
+import { PagedList, Truncated } from '../../../parts/paged-list.tsx';
 import { SavedViews } from '../../../parts/saved-views.tsx';
 import { Empty } from '../../../parts/state.tsx';
 import { BulkBar } from '../bulk/bar.tsx';
@@ -38,7 +38,7 @@ const useTickets = ({ closed, ...filter }: TicketsSearch) => {
     fetchPage: (position, signal) => reporting.tickets.list.query({ ...input, ...position }, { signal }),
     enabled: closed === true,
   });
-  return closed ? { query: past, total: undefined } : { query: open, total: open.data?.total };
+  return closed ? { query: past, open: undefined } : { query: open, open: open.data };
 };
 
 export const TicketsPage = () => {
@@ -46,7 +46,7 @@ export const TicketsPage = () => {
   const search = useSearch();
   const navigate = useNavigate();
   useLiveTickets();
-  const { query, total } = useTickets(search);
+  const { query, open } = useTickets(search);
   const [picked, onChange] = useState<string[]>([]);
   // Only what is on the page counts, so a filter never hides a ticket that a command would change.
   const selected = picked.filter((no) => query.data?.items.some((ticket) => ticket.no === no));
@@ -78,9 +78,9 @@ export const TicketsPage = () => {
             { value: 'closed', label: t('ticketList.closed') },
           ]}
         />
-        {total === undefined ? null : (
+        {open === undefined ? null : (
           <Text size="sm" c="dimmed">
-            {t('ticketList.total', { n: total })}
+            {t('ticketList.total', { n: open.total })}
           </Text>
         )}
       </PageTitle>
@@ -126,6 +126,7 @@ export const TicketsPage = () => {
           />
         )}
       </PagedList>
+      <Truncated list={open} />
       {selection ? <BulkBar {...selection} /> : null}
     </Stack>
   );
