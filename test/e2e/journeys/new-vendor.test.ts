@@ -1,7 +1,7 @@
-/** Runs the commands of docs/start/getting-started.md and the first example of docs/service-desk/tickets.md as they are printed. */
+/** Runs the commands of the first guides, and the first example of docs/service-desk/tickets.md, as they are printed. */
 
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -18,11 +18,11 @@ const password = 'correct horse battery';
 const keyInOutput = "$(grep -om1 'pk_[A-Za-z0-9_-]*' output.log)";
 
 const shellBlocks = (page: string): string[] =>
-  [...readFileSync(join(rootOf(), 'docs', page), 'utf8').matchAll(/^```sh\n(.*?)^```$/gms)].map(
+  [...readFileSync(join(rootOf(), 'docs', page), 'utf8').matchAll(/^ *```sh\n(.*?)^ *```$/gms)].map(
     ([, block = '']) => block,
   );
 
-test('the manual takes a new vendor from an empty machine to a closed ticket', async () => {
+test('the manual takes a new vendor from an empty machine to a closed ticket and a restored backup', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'perennial-vendor-'));
   const smtp = await smtpFarSide();
   const preamble = `set -eo pipefail
@@ -71,9 +71,27 @@ test('the manual takes a new vendor from an empty machine to a closed ticket', a
   const input = `${password}\n${totpCode(secret, Date.now() + 30_000)}\n`;
   expect(await shell(colleagues, input)).toMatch(/Signed in as zhang\.min@huaxin\.example.*updated 1.*pk_/s);
 
+  const [addUser = ''] = shellBlocks('start/users-and-roles.md');
+  // The administrator is still signed in.
+  expect(await shell(addUser.replace(/^perennial login .*/, ''))).toMatch(/zhou-na.*agent/);
+
+  copyFileSync(join(rootOf(), 'docs/images/search.png'), join(dir, 'logo.png'));
+  const [settings = ''] = shellBlocks('start/vendor-settings.md');
+  expect(await shell(`${settings} perennial vendor show`)).toContain('400-820-1234');
+
+  const ticketAfter = async (script: string) =>
+    JSON.parse(
+      await shell(`export PERENNIAL_KEY=${keyInOutput}
+        { ${script} } >/dev/null
+        perennial ticket show T-1001 --json`),
+    );
   const [toClosure = ''] = shellBlocks('service-desk/tickets.md');
-  const shown = await shell(`export PERENNIAL_KEY=${keyInOutput}
-    { ${toClosure} } >/dev/null
-    perennial ticket show T-1001 --json`);
-  expect(JSON.parse(shown)).toMatchObject({ state: 'closed', assignee: 'li-wei' });
+  const closed = await ticketAfter(toClosure);
+  expect(closed).toMatchObject({ state: 'closed', assignee: 'li-wei' });
+
+  const [backUp = '', restore = '', startAgain = ''] = shellBlocks('start/back-up-and-restore.md').map(
+    (block) => block.replace('/mnt/backups/', 'backups/').replace('20270104T020000Z', '*'),
+  );
+  await shell(`mkdir backups\n${backUp}`);
+  expect(await ticketAfter(restore + startAgain)).toEqual(closed);
 }, 300_000);
