@@ -18,11 +18,17 @@ export const workflowFaults = {
       .signal(signals[workflowId.split('/')[0] ?? ''] ?? 'approval-outcome'),
   /** To its first task, with its signals and updates applied again. */
   async reset(client, workflowId) {
-    const { events } = await client.workflow.getHandle(workflowId).fetchHistory();
+    // A run that has just continued as new has no completed task yet, and the next run may begin meanwhile.
+    const { runId } = await client.workflow.getHandle(workflowId).describe();
+    const firstTask = async () => {
+      const { events } = await client.workflow.getHandle(workflowId, runId).fetchHistory();
+      return events?.find((event) => event.workflowTaskCompletedEventAttributes);
+    };
+    const { eventId } = await vi.waitUntil(firstTask, { timeout: 30_000, interval: 200 });
     await client.workflowService.resetWorkflowExecution({
       namespace: client.options.namespace,
-      workflowExecution: { workflowId },
-      workflowTaskFinishEventId: events?.find((event) => event.workflowTaskCompletedEventAttributes)?.eventId,
+      workflowExecution: { workflowId, runId },
+      workflowTaskFinishEventId: eventId,
       requestId: randomUUID(),
       reason: 'test',
     });
