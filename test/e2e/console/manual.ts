@@ -11,7 +11,7 @@ export const readManual = async (visits: Visits): Promise<void> => {
   const search = page.getByRole('searchbox', { name: '搜索手册' });
   await search.fill('忘记密码');
   await search.press('Enter');
-  await page.getByRole('link', { name: '用户与角色 › 忘记密码' }).click();
+  await page.getByRole('link', { name: '账号与登录 › 忘记密码' }).click();
   await page.waitForFunction(
     () => scrollY > 0 && Math.abs(document.getElementById('忘记密码')?.getBoundingClientRect().top) < 200,
   );
