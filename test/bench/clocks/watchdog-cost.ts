@@ -29,7 +29,8 @@ export const watchdogCost: Part<World> = async (world, reps, say) => {
     now: Date.now,
     logger: createLogger('watchdog', 'warn'),
   });
-  const { intake: _, worker: __, ...servers } = world.pids();
+  // The supervisor is this process, which is counted as the watchdog.
+  const { intake: _, worker: __, supervisor: ___, ...servers } = world.pids();
   const shares: number[] = [];
   await pass();
   for (let rep = 0; rep < reps; rep += 1) {
