@@ -1,7 +1,7 @@
 /** Runs the commands of the first guides, and the first example of docs/service-desk/tickets.md, as they are printed. */
 
 import { execFile } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -75,7 +75,7 @@ test('the manual takes a new vendor from an empty machine to a closed ticket and
   // The administrator is still signed in.
   expect(await shell(addUser.replace(/^perennial login .*/, ''))).toMatch(/zhou-na.*agent/);
 
-  copyFileSync(join(rootOf(), 'docs/images/search.png'), join(dir, 'logo.png'));
+  await page.screenshot({ path: join(dir, 'logo.png'), clip: { x: 0, y: 0, width: 64, height: 64 } });
   const [settings = ''] = shellBlocks('start/vendor-settings.md');
   expect(await shell(`${settings} perennial vendor show`)).toContain('400-820-1234');
 
