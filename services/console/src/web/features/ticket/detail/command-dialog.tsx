@@ -11,6 +11,7 @@ import { useClockName, useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import type { Field, Form, Values } from '../../../parts/form/fields.ts';
 import { FieldsForm } from '../../../parts/form/form.tsx';
+import { Truncated } from '../../../parts/paged-list.tsx';
 import { useIncidentForm } from '../incident-form.ts';
 import { ActionForm } from '../plan/action-form.tsx';
 import type { Step } from '../plan/query.ts';
@@ -63,9 +64,12 @@ const CommandForm = ({ ticket, command, onClose, plan, onSent }: Props) => {
   const common = {
     intro:
       command === 'merge' || command === 'major-incident' ? (
-        <Text size="sm" c="dimmed">
-          {t(`ticketIntro.${command}`)}
-        </Text>
+        <>
+          <Text size="sm" c="dimmed">
+            {t(`ticketIntro.${command}`)}
+          </Text>
+          {command === 'merge' ? <Truncated list={unresolved} /> : null}
+        </>
       ) : null,
     button: t(`ticketCommand.${command}`),
     // Forms can be opened for several tickets on one page, and for another text each time.

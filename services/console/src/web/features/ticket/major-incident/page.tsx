@@ -13,6 +13,7 @@ import { useT } from '../../../i18n/hooks.ts';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { linesOf } from '../../../parts/form/fields.ts';
 import { PageTitle } from '../../../parts/page-title.tsx';
+import { Truncated } from '../../../parts/paged-list.tsx';
 import { Empty, Failed, Loading } from '../../../parts/state.tsx';
 import { StateBadge, UpdateRecord } from '../../record/index.ts';
 import { BulkBar } from '../bulk/bar.tsx';
@@ -32,6 +33,7 @@ const AddTickets = ({ incident }: { incident: string }) => {
   return (
     <DialogButton
       label={t('majorIncident.addTickets')}
+      intro={<Truncated list={data} />}
       form={{
         fields: [{ kind: 'many', name: 'tickets', label: t('page.tickets'), choices }],
         bodyOf: ({ tickets }) => ({
