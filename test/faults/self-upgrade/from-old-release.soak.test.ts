@@ -8,7 +8,7 @@ import { connectTemporal } from '@perennial/temporal/connect';
 import { expect, test } from 'vitest';
 import { buildOf } from './builds.ts';
 import { runScenario } from './scenario.ts';
-import { layoutOf, startIn } from './start.ts';
+import { startIn } from './start.ts';
 
 const retentionDays = async ({ temporal: address, namespace }: Ready): Promise<number> => {
   const { connection } = await connectTemporal({ address, namespace });
@@ -18,24 +18,32 @@ const retentionDays = async ({ temporal: address, namespace }: Ready): Promise<n
   return Number(config?.workflowExecutionRetentionTtl?.seconds) / 86_400;
 };
 
+/** `erp` and `site` are the folders in which that release has the demo's plans. */
 const releases = [
-  { format: 1, commit: '4d4da4a', retainedDays: 1 },
-  { format: 6, commit: 'a8d01b63', retainedDays: 1 },
-  { format: 7, commit: 'bc3c0eb3', retainedDays: 30 },
+  { format: 1, commit: '4d4da4a', retainedDays: 1, erp: 'deploy/demo-erp', site: 'deploy/demo-site' },
+  { format: 6, commit: 'a8d01b63', retainedDays: 1, erp: 'deploy/demo-erp', site: 'deploy/demo-site' },
+  { format: 7, commit: 'bc3c0eb3', retainedDays: 30, erp: 'packages/demo-erp', site: 'packages/demo-site' },
+  {
+    format: 9,
+    commit: 'ac9769dc0',
+    retainedDays: 30,
+    erp: 'examples/legacy-erp',
+    site: 'examples/scenarios',
+  },
 ];
 
 test.for(releases)(
   'this build finishes the work of store format $format',
   { timeout: 1_200_000 },
-  async ({ commit, retainedDays }) => {
+  async ({ commit, retainedDays, erp, site }) => {
     const old = await buildOf(commit);
     const [dir, portBase] = [join(old, 'data'), await randomBase()];
     let settings: Record<string, string> = {};
     let stopOld = async (): Promise<void> => {};
     await runScenario({
       plans: {
-        demoPlan: (await import(join(old, layoutOf(old), 'demo-erp/src/demo/plan.ts'))).demoPlan,
-        planFor: (await import(join(old, layoutOf(old), 'demo-site/src/demo/plan-for.ts'))).planFor,
+        demoPlan: (await import(join(old, erp, 'src/demo/plan.ts'))).demoPlan,
+        planFor: (await import(join(old, site, 'src/demo/plan-for.ts'))).planFor,
       },
       async start(given) {
         settings = given;

@@ -5,7 +5,7 @@ import { environment, inherited } from '@perennial/devstack/env';
 import { readReady } from '@perennial/devstack/ready';
 import { onTestFinished } from 'vitest';
 
-export const layoutOf = (checkout: string): string =>
+const layoutOf = (checkout: string): string =>
   existsSync(join(checkout, 'packages/devstack')) ? 'packages' : 'deploy';
 
 /** As `npm start` in that checkout. */
