@@ -80,3 +80,14 @@ export const quotedLines = (lines: readonly string[], simple = lines.map(simplif
   );
   return lines.map((line, at) => (start >= 0 && at >= start) || line.trimStart().startsWith('>'));
 };
+
+/** Like `quotedLines`, but a rule starts a quote only above a header field: senders also draw one above a log or a list. */
+export const introducedQuoteLines = (lines: readonly string[]): boolean[] => {
+  const simple = lines.map(simplified);
+  const isOwnRule = (line: string, at: number): boolean =>
+    rule.test(line) && !fieldIn(simple.slice(at + 1, at + 4).find(Boolean));
+  return quotedLines(
+    lines,
+    simple.map((line, at) => (isOwnRule(line, at) ? '' : line)),
+  );
+};

@@ -1,5 +1,5 @@
 /** A reply repeats parts of the mail that it answers. This keeps them from readers for whom that mail was not meant. */
-import { quotedLines } from '@perennial/channels/email/quotes';
+import { introducedQuoteLines } from '@perennial/channels/email/quotes';
 import { isOwnMessageId } from '@perennial/channels/email/trace';
 import { ticketNumbersIn } from '@perennial/domain/inbound/read-text';
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
@@ -26,7 +26,7 @@ const introductionLines = 4;
 /** A quote without `>` runs to the end. Below one that is marked with `>`, the sender's answer stays. */
 const withoutQuotes = (text: string): string => {
   const lines = text.split('\n');
-  const toTheEnd = quotedLines(lines);
+  const toTheEnd = introducedQuoteLines(lines);
   const marked = lines.map((line) => line.trimStart().startsWith('>'));
   const start = toTheEnd.findIndex((isQuoted, at) => isQuoted && !marked[at]);
   const isQuoted = marked.slice(start, start + introductionLines).includes(true) ? marked : toTheEnd;

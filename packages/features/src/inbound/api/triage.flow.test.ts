@@ -201,6 +201,7 @@ test.each([
     'unmarked',
     'a new question\n\n-----Original Message-----\nFrom: Support\nSent: Monday\n\nthe secret note\n> 3 days',
   ],
+  ['ruled', 'see the log\n------\na new question\n\n________\nFrom: Support\n\nthe secret note'],
 ])('a reply that is adopted as a new ticket loses its %s quote, which may be a note', async (_, text) => {
   const { ticket: thread } = await box.receive({ subject: 'Labels' });
   const held = await box.receive({ address: 'private@example.org', thread, subject: 'Re: Labels', text });
