@@ -71,6 +71,21 @@ test.each([
   expect(text).toContain(`原因：${shown}\n`);
 });
 
+test('a withdrawn offer is named by its time, so that it is not taken for its replacement', () => {
+  const offer = {
+    ...summarized,
+    openedAt: start,
+    state: 'expired',
+    subject: { type: 'renewal', id: 'RN-1' },
+    policy: { ...summarized.policy, confirmable: true },
+  };
+  const owner = reader('zh-CN', { isSigner: false });
+  const { subject, text } = approvalText(event('expired', { reason: 'replaced' }), offer, owner);
+  expect(subject).toBe('已撤回：一厂割接');
+  expect(text).toMatch(/^.*09:00.* 发出的以下确认请求已失效/);
+  expect(approvalText(event('expired'), offer, owner).subject).toBe('已撤销或过期：一厂割接');
+});
+
 test('a group chat gets only the link', () => {
   expect(approvalText(event('requested'), summarized, reader('en', { isGroup: true }))).toEqual({
     subject: 'An approval has been updated',

@@ -2,7 +2,7 @@
 
 import { awaitsReview, isConfirmable, reviewOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
-import { formatInstant } from '@perennial/messages/format/time';
+import { formatInstant, timeText } from '@perennial/messages/format/time';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { label } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
@@ -86,14 +86,17 @@ export const approvalText = (event: ApprovalEvent, record: ApprovalRecord, reade
   const t = mailMessages(locale);
   if (isGroup) return { subject: t('approval.inGroup'), text: `${t('approval.readAt')}\n${url}\n` };
   if (isSigner && ownerName && isConfirmable(record)) return confirmationRequest(event, record, reader);
+  // Only a withdrawal has a reason.
+  const isWithdrawn = event.kind === 'expired' && event.reason !== undefined;
+  const outcome = isWithdrawn ? t('approval.withdrawn') : label(locale, 'approvalState', record.state);
   const state = isSigner
     ? t(awaitsReview(record) ? 'approval.pleaseReview' : 'approval.pleaseSign')
-    : label(locale, 'approvalState', record.state);
+    : outcome;
   const title = titleIn(record, locale);
   // An offer that is withdrawn must not be read once more as an offer.
   const body =
     isConfirmable(record) && event.kind === 'expired'
-      ? [t('approval.confirmEnded'), title]
+      ? [t('approval.confirmEnded', { time: timeText(record.openedAt, defaultTimeZone, locale) }), title]
       : [headline(event, record, locale), briefMessage(record, locale) ?? summaryText(record, locale)];
   // The link is last, where chat channels keep it when they cut the text.
   const link = `${t(isSigner ? 'approval.signAt' : 'approval.readAt')}\n${url}`;

@@ -167,6 +167,8 @@ test('a mistyped fee is replaced by its correction, which a signed paper then se
   await own.post('contracts?reason=agreed', withFee(1_260_000));
   const [typo] = await afterJobs();
   own.world.clock.now += 60_000;
+  expect(await own.post('contracts?dryRun=true', withFee(126_000))).toMatchObject({ ownerMail: 'request' });
+  expect(await own.post('contracts?dryRun=true', withFee(110_000))).toMatchObject({ ownerMail: 'notice' });
   await own.post('contracts?reason=typo', withFee(126_000));
   const items = await afterJobs();
   expect(items).toMatchObject([{ version: 3, clauses: ['fee'], state: 'unacknowledged' }]);

@@ -24,7 +24,7 @@ const told: Partial<Record<ApprovalEventKind, EventKind>> = {
   'delegated': 'approval-requested',
   'approved': 'approved',
   'rejected': 'rejected',
-  'expired': 'rejected',
+  'expired': 'cancelled',
   'revoked': 'rejected',
   'escalated': 'escalated',
   'glass-broken': 'escalated',

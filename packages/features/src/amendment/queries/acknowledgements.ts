@@ -1,5 +1,6 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { worseClauses } from '@perennial/domain/concession/weakened';
+import type { ContractDraft } from '@perennial/domain/contract/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import type { ContractVersion } from '@perennial/store/contract/port';
@@ -41,19 +42,25 @@ const stateOf = (
   return { state: objection ? 'objected' : 'unacknowledged' };
 };
 
+/** `unsaved` has the terms of a version that is only previewed. */
+type NextVersion = Pick<ContractVersion, 'id' | 'version' | 'effectiveFrom' | 'worse'> & {
+  unsaved?: ContractDraft;
+};
+
 /** Undefined unless `next` replaces the unconfirmed amendment before it from the same day, as after a typing error. */
 const correctionOf = async (
   store: Store,
   scope: Scope,
   open: Acknowledgement | undefined,
   previous: ContractVersion | undefined,
-  next: ContractVersion,
+  next: NextVersion,
 ): Promise<Acknowledgement['clauses'] | undefined> => {
   if (!open || open.state === 'acknowledged' || open.version !== previous?.version || !next.worse)
     return undefined;
-  const [agreed, draft] = await Promise.all(
-    [open.comparedWith, next.version].map((version) => store.contracts.draft(scope, next.id, version)),
-  );
+  const [agreed, draft] = await Promise.all([
+    store.contracts.draft(scope, next.id, open.comparedWith),
+    next.unsaved ?? store.contracts.draft(scope, next.id, next.version),
+  ]);
   if (!agreed || !draft) return undefined;
   const isSameDay =
     dateAt(draft.timeZone, previous.effectiveFrom) === dateAt(draft.timeZone, next.effectiveFrom);
@@ -97,4 +104,20 @@ export const acknowledgementsOf = async (
     });
   }
   return found;
+};
+
+/** The mail that the owner would get if this version were saved. Undefined if they would get none. */
+export const ownerMailOf = async (
+  store: Store,
+  asker: Scope,
+  next: NextVersion,
+): Promise<'request' | 'notice' | undefined> => {
+  if (!next.worse) return undefined;
+  const scope = vendorOf(asker);
+  const [found, versions] = await Promise.all([
+    acknowledgementsOf(store, scope, next.id),
+    store.contracts.versions(scope, next.id),
+  ]);
+  const clauses = (await correctionOf(store, scope, found.at(-1), versions.at(-1), next)) ?? next.worse;
+  return clauses.length > 0 ? 'request' : 'notice';
 };

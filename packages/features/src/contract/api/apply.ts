@@ -14,6 +14,7 @@ import { route } from '@perennial/service-kit/route';
 import { startOf } from '@perennial/store/contract/effective';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
+import { ownerMailOf } from '../../amendment/queries/acknowledgements.ts';
 import type { Routes } from '../../api-deps.ts';
 import { impactView } from '../../run/api/index.ts';
 import { amendContract, type ContractPlan, paymentPath, planContract } from './amend-contract.ts';
@@ -103,7 +104,12 @@ export const applyContractRoutes: Routes = (app, deps) => {
           ...(!plan.isNew && { unchanged: true }),
           statement: plan.concession?.statement,
           feeByYearEnd: plan.feeByYearEnd,
-          ownerMail: plan.worse && (plan.worse.length > 0 ? ('request' as const) : ('notice' as const)),
+          ownerMail: await ownerMailOf(store, scope, {
+            ...plan.contract,
+            effectiveFrom: plan.effectiveFrom,
+            worse: plan.worse,
+            unsaved: checked.draft,
+          }),
           ...(plan.mayRecordAgreed && { mayRecordAgreed: true }),
         });
       }

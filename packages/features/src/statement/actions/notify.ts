@@ -16,6 +16,9 @@ export const notifyVendor = async (
   const { contract, customerName, period, closing, currency } = statement;
   const staff = await bookkeepers(store, vendorOf({ tenant, requestId: no }));
   const isDispute = news === 'disputed';
+  // The approval notifies the leads of a dispute.
+  const to = staff.filter(({ roles }) => !isDispute || !roles.includes('lead'));
+  if (to.length === 0 && staff.length > 0) return;
   const deliveries = notify({
     id: `statement/${tenant}/${isDispute ? approval : no}/${news}`,
     tenant,
@@ -23,8 +26,7 @@ export const notifyVendor = async (
     about: no,
     event: 'reminder',
     now: now(),
-    // The approval notifies the leads of a dispute.
-    to: staff.filter(({ roles }) => !isDispute || !roles.includes('lead')),
+    to,
     text: ({ locale }) => {
       const t = accountMessages(locale);
       const text = t('mail.text', { ...period, closing: amountText(closing, currency, locale) });

@@ -155,6 +155,7 @@ export const texts = {
   'summary.due': 'On {date}, you owe {amount}.',
   'summary.overpaid': 'On {date}, you are {amount} in credit.',
   'summary.settled': 'On {date}, nothing is owed.',
+  'summary.notBegun': 'This period begins on {date}. Nothing is due yet.',
   'summary.disputed': 'Disputed service credits: {count}.',
   'next.draft': 'Please check the entries, and tell us of any difference.',
   'next.pending': 'Please check the entries and confirm them.',

@@ -153,6 +153,7 @@ export const texts = {
   'summary.due': '截至 {date}，贵司应付 {amount}。',
   'summary.overpaid': '截至 {date}，贵司结余 {amount}，无需付款。',
   'summary.settled': '截至 {date}，款项已结清。',
+  'summary.notBegun': '本期自 {date} 开始，目前还没有到期的款项。',
   'summary.disputed': '有 {count} 笔服务抵扣存在异议。',
   'next.draft': '请核对明细，如有不符请与我司联系。',
   'next.pending': '请核对明细并确认，如有不符请与我司联系。',

@@ -134,6 +134,19 @@ export const submissionOf = ({
   return found && withPaidSince(found, entries, submitted);
 };
 
+/** The statement that was sent today for the running period, unless an entry has changed since. */
+const sentToday = ({ statement: current, submitted, entries }: Draft): Submitted | undefined => {
+  const found = submitted.findLast(
+    ({ record, statement, state }) =>
+      record.from === current.period.from &&
+      record.to === current.through &&
+      statement.currency === current.currency &&
+      state !== 'withdrawn' &&
+      !isOutdated(statement, current),
+  );
+  return found && withPaidSince(found, entries, submitted);
+};
+
 export const accounts = (storeOf: () => Store, now: () => number): Accounts => ({
   async read(scope, { contract: id, period, currency, no }) {
     const store = storeOf();
@@ -143,7 +156,7 @@ export const accounts = (storeOf: () => Store, now: () => number): Accounts => (
     const ofPeriod = async (): Promise<LoadedStatement> => {
       const name = period ?? periodAt({ ...contract, periods: 'contract' }, 'year', now()).name;
       const draft = await draftStatement(store, scope, contract, { period: name, currency }, now());
-      return submissionOf(draft) ?? draft;
+      return submissionOf(draft) ?? (period === undefined ? sentToday(draft) : undefined) ?? draft;
     };
     const found = record
       ? withPaidSince(

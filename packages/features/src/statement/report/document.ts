@@ -23,13 +23,15 @@ const tones = {
 } as const;
 
 const summary = ({ statement, state, payee, paidSince }: LoadedStatement, lang: Locale): Answer[] => {
-  const { closing, through, currency, timeZone, lines, unknownBefore } = statement;
+  const { closing, through, period, currency, timeZone, lines, unknownBefore } = statement;
   const a = accountMessages(lang);
   const standing = closing > 0 ? 'due' : 'overpaid';
   const balance = { date: through, amount: formatter(lang, timeZone).money(Math.abs(closing), currency) };
   const disputed = lines.filter((line) => line.state === 'disputed').length;
+  const nothingOwed =
+    through < period.from ? a('summary.notBegun', { date: period.from }) : a('summary.settled', balance);
   const owed = [
-    ...(unknownBefore ? [] : [a(`summary.${closing === 0 ? 'settled' : standing}`, balance)]),
+    ...(unknownBefore ? [] : [closing === 0 ? nothingOwed : a(`summary.${standing}`, balance)]),
     ...(disputed > 0 ? [caveat(a('summary.disputed', { count: disputed }))] : []),
     ...accountNotes({ ...statement, paidSince }, lang),
     a(`next.${state}`),

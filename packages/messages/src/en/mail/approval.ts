@@ -34,7 +34,9 @@ export const approval = {
   'approval.awaiting': 'Awaiting: {missing}.',
   'approval.subject': '{state}: {title}',
   'approval.pleaseSign': 'Please sign',
-  'approval.confirmEnded': 'The following request was withdrawn or has expired, and needs no answer.',
+  'approval.confirmEnded':
+    'The following request of {time} no longer applies, and needs no answer. A request that replaces it comes in its own mail.',
+  'approval.withdrawn': 'Withdrawn',
   'approval.confirmed': 'The customer has confirmed the following.',
   'approval.confirmAt':
     'Open this link to agree or object. You need no account or password. A reply to this message confirms nothing.',

@@ -22,7 +22,8 @@ export const confirmation = {
   'signed': '{name} signed this at {time}.',
   'objected': '{name} objected at {time}: {reason}',
   'received': 'We have received your answer. Thank you.',
-  'closed': 'This request was withdrawn or has expired. Please contact us if you still want to go ahead.',
+  'closed':
+    'This request was withdrawn or has expired. If a later mail replaces it, use that link. Otherwise, contact us if you still want to go ahead.',
   'notNeeded': 'This request needs nothing from you.',
   'outdated':
     'The figures have changed since this was sent, so it cannot be confirmed. Please ask us for a new one.',

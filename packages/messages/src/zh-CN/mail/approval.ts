@@ -33,7 +33,9 @@ export const approval = {
   'approval.awaiting': '待签署：{missing}。',
   'approval.subject': '{state}：{title}',
   'approval.pleaseSign': '请签署',
-  'approval.confirmEnded': '以下事项已撤回或已过期，无需再确认。',
+  'approval.confirmEnded':
+    '{time} 发出的以下确认请求已失效，无需再答复。如有更新的请求，请以最新一封邮件为准。',
+  'approval.withdrawn': '已撤回',
   'approval.confirmed': '客户已确认以下事项。',
   'approval.confirmAt': '请打开以下链接确认或提出异议，无需账号和密码。直接回复不视为确认：',
   'approval.confirmReminder': '{name}，您好：\n\n以下事项仍待您确认。',

@@ -23,7 +23,7 @@ export const confirmation = {
   'signed': '{name}已于 {time} 签署。',
   'objected': '{name}已于 {time} 提出异议：{reason}',
   'received': '已收到您的答复，谢谢。',
-  'closed': '该事项已撤回或已过期。如仍需办理，请联系我们。',
+  'closed': '该事项已撤回或已过期。如有更新的确认邮件，请打开其中的链接；否则如仍需办理，请联系我们。',
   'notNeeded': '该事项目前无需您处理。',
   'outdated': '发出后内容已有变动，不能再确认。请联系我们重新发送。',
   'vendorAddress': '该邮箱属于服务商，不能代表客户确认或签署。请登记客户负责人本人的邮箱。',
