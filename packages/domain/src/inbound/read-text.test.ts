@@ -38,6 +38,19 @@ test('only pure thanks count as courtesy', () => {
   ]);
 });
 
+test.each([
+  ['好的，谢谢周工！', true],
+  ['谢谢谢经理', true],
+  ['好了，确认解决，可以关闭了。', true],
+  ['It works now, thanks', true],
+  ['谢谢，停工了', false],
+  ['周工', false],
+  ['解决了？', false],
+  ['不好了', false],
+  ['还不可以关闭', false],
+  ['Not fixed, thanks', false],
+])('"%s" only thanks or confirms: %s', (text, expected) => expect(isCourtesy(text)).toBe(expected));
+
 test('a phone number is the same however it is written', () => {
   const keys = ['+86 21 5555 0101', '021-55550101', '00862155550101', '(021) 5555 0101 转 8'].map((one) =>
     addressKey('phone', one),

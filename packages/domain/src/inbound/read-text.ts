@@ -33,8 +33,22 @@ export const asksForStatus = (text: string): boolean => {
 const courtesy =
   /\b(?:thanks?|thank you|thx|many|a lot|very much|ok(?:ay)?|great|got it|noted|received|cheers)\b|非常|感谢|谢谢|多谢|好的|收到|辛苦|[你您们了啦]/g;
 
+/** 周工 or 李经理, but not 停工. */
+const addressee =
+  /[小老]?[王李张刘陈杨黄赵周吴徐孙马朱胡郭何林罗高郑梁谢宋唐许韩冯邓曹彭曾肖田董潘袁蔡蒋余于杜叶程魏苏吕丁任卢姚沈钟姜崔谭陆范汪廖石金韦贾夏方邹熊孟秦邱侯江尹薛闫段雷龙黎史陶贺毛郝顾龚邵万覃武钱戴严莫孔](?:工|总|经理|老师)/g;
+const solved =
+  /\b(?:it )?(?:works(?: now)?|(?:is )?(?:solved|fixed))\b|(?:问题)?(?:确认|已经?)解决|解决了|可以关闭|可以了|没问题了|好了/g;
+
 export const mentionsThanks = (text: string): boolean => /thank|thx|[谢謝]|辛苦|已解[决決]/i.test(text);
 
 /** Whether the text only thanks or confirms. */
-export const isCourtesy = (text: string): boolean =>
-  text.length <= maxQuery && normal(text).search(courtesy) >= 0 && consistsOf(normal(text), courtesy);
+export const isCourtesy = (text: string): boolean => {
+  const read = normal(text);
+  const confirms = read.includes('?') ? [] : [solved];
+  const words = [...confirms, courtesy];
+  return (
+    text.length <= maxQuery &&
+    words.some((one) => read.search(one) >= 0) &&
+    consistsOf(read, ...words, addressee)
+  );
+};

@@ -92,7 +92,10 @@ export const exchangeTicketOf = (exported: Exported): ExchangeTicket => {
     ...(rating === undefined || isAcceptedByStaff(exported.events) ? {} : { rating }),
     openedAt: iso(imported?.openedAt ?? record.openedAt),
     ...(closedAt === undefined ? {} : { closedAt: iso(closedAt) }),
-    attachments: record.attachments.map((sha256) => ({ name: names.get(sha256) ?? sha256, sha256 })),
+    attachments: record.attachments.map((sha256) => ({
+      name: record.attachmentNames?.[sha256] ?? names.get(sha256) ?? sha256,
+      sha256,
+    })),
     messages: messagesOf(exported, iso),
   };
 };

@@ -80,6 +80,10 @@ export const openTicket = z
     requestKind: z.enum(requestKinds).optional(),
     estimate: z.strictObject({ hours: z.int().min(1).max(10_000), note: line(500).optional() }).optional(),
     attachments: z.array(sha256).max(maxAttachments).default([]),
+    attachmentNames: z
+      .record(sha256, line(200))
+      .optional()
+      .describe('The name to show for each hash. Default: the name of its first upload'),
     requestType: requestTypeNumber.optional().describe('Sets `type` and `requestKind`, and defines `fields`'),
     fields: fieldValues.optional(),
   })
@@ -90,6 +94,10 @@ export const openTicket = z
   .refine((t) => t.requestType === undefined || (t.type ?? t.requestKind) === undefined, {
     path: ['type'],
     ...rule('requestType.setsType'),
+  })
+  .refine((t) => Object.keys(t.attachmentNames ?? {}).every((hash) => t.attachments.includes(hash)), {
+    path: ['attachmentNames'],
+    ...rule('attachment.notListed'),
   })
   .transform(({ type, ...ticket }) => ({
     type: type ?? (ticket.requestKind === undefined ? 'incident' : 'request'),

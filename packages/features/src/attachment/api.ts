@@ -90,7 +90,8 @@ export const routes: Routes = (app, { store }) => {
     handle: async (c) => {
       const { record } = await findTicket(store, c.var.scope, c.req.param('no'));
       const sha256 = c.req.param('sha256');
-      if (record.attachments.includes(sha256)) return send(c, await find(c, sha256));
+      if (record.attachments.includes(sha256))
+        return send(c, await find(c, sha256), record.attachmentNames?.[sha256]);
       const attached = await store.tickets.attachment(c.var.scope, record.no, sha256);
       if (!attached) throw missing();
       return send(c, await find(c, sha256), attached.name);

@@ -100,3 +100,11 @@ test('a long list states its age, shows a new customer at once, and is refreshed
   const { items } = (await t.get('ann', 'customers')).json;
   for (const id of ['acme', 'bohai']) expect(await healthOf(id)).toEqual(items.find((one) => one.id === id));
 });
+
+test('a ticket whose site is only a default is listed without one', async () => {
+  const { no, write } = await storedTicket(t, 'P3');
+  await write({ sources: { site: 'unknown' } });
+  const { timeline } = (await t.get('pam', 'customers/acme')).json;
+  const { items } = (await t.get('pam', 'inbox?view=open&customer=acme')).json;
+  for (const list of [timeline, items]) expect(list.find((one) => one.no === no)).not.toHaveProperty('site');
+});

@@ -73,6 +73,8 @@ export interface InboundRepository {
    * A possible outage stays on its ticket.
    */
   dismiss(scope: Scope, id: string, how: { reason: string; sameSender: boolean }): Promise<InboundMessage[]>;
+  /** Queues the sender's other messages again that wait only because nobody knew the sender. */
+  requeueUnknown(message: InboundMessage): Promise<void>;
   /** Overdue messages of every vendor that nobody was reminded of. */
   overdue(limit: number): Promise<InboundMessage[]>;
   reminded(messages: readonly InboundMessage[], reminders: readonly Delivery[]): Promise<void>;

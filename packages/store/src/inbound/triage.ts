@@ -13,7 +13,7 @@ import { expiry, leaseMs, rowId } from './row.ts';
 
 type TriageInbox = Pick<
   InboundRepository,
-  'get' | 'list' | 'summary' | 'adopt' | 'dismiss' | 'overdue' | 'reminded'
+  'get' | 'list' | 'summary' | 'adopt' | 'dismiss' | 'requeueUnknown' | 'overdue' | 'reminded'
 >;
 
 const maxDismissed = 1_000;
@@ -122,6 +122,24 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
         );
         return messages;
       }),
+    async requeueUnknown(message) {
+      const row = await rows.inbound.findOne({ _id: rowId(message) });
+      if (!row) return;
+      // A message that paged somebody stays with them.
+      await rows.inbound.updateMany(
+        {
+          'tenant': row.tenant,
+          'senderKey': row.senderKey,
+          'state': 'triage',
+          'message.triage.reason': 'unknownSender',
+          'message.pagedAt': { $exists: false },
+        },
+        [
+          { $set: { state: 'queued', dueAt: '$message.receivedAt', attempts: 0 } },
+          { $unset: ['message.outcome', 'message.triage'] },
+        ],
+      );
+    },
     async overdue(limit) {
       const filter = {
         'state': 'triage',

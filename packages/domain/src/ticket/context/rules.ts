@@ -74,6 +74,10 @@ export const reportedPlace = <F extends PlaceField>(
   field: F,
 ): string => (ticket.sources?.[field] === 'unknown' ? unknownPlace : ticket[field]);
 
+/** Undefined if the field holds only a default. */
+export const knownSite = (ticket: { site: string; sources?: FieldSources }): string | undefined =>
+  ticket.sources?.site === 'unknown' ? undefined : ticket.site;
+
 /** A requester may set what nobody has stated, and change their own answer until staff correct it. */
 export const isOpenToRequester = (
   ticket: Sourced & { answered?: SourcedField[] },

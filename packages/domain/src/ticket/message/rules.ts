@@ -29,5 +29,13 @@ export const maxAttachments = 20;
 /** The name belongs to the message: the same bytes may be attached elsewhere under another. */
 export type MessageAttachment = { sha256: string; name: string; type: string; bytes: number };
 
+/** The fields with which a new ticket gets these files. */
+export const openingFiles = (
+  files: readonly Pick<MessageAttachment, 'sha256' | 'name'>[],
+): { attachments: string[]; attachmentNames?: Record<string, string> } => {
+  const attachmentNames = Object.fromEntries(files.map(({ sha256, name }) => [sha256, name]));
+  return { attachments: Object.keys(attachmentNames), ...(files.length > 0 && { attachmentNames }) };
+};
+
 export const attachmentsOf = ({ data }: { data: Readonly<Record<string, unknown>> }): MessageAttachment[] =>
   Array.isArray(data.attachments) ? data.attachments : [];

@@ -114,6 +114,7 @@ export type TicketSnapshot = TicketOrigin &
     urgency: Urgency;
     requester: Requester;
     attachments: string[];
+    attachmentNames?: Record<string, string>;
     /** The alert's id at its source, for tickets opened by an alert. */
     fingerprint?: string;
     /** The migration or version plan that owns the ticket and tracks its time. It consumes no entitlement. */
@@ -170,6 +171,8 @@ export type TicketRecord = TicketOrigin &
     urgency: Urgency;
     requester: Requester;
     attachments: string[];
+    /** By hash. Equal bytes are stored once, so the stored file may have the name that another customer gave it. */
+    attachmentNames?: Record<string, string>;
     fingerprint?: string;
     run?: string;
     /** For staff only. Lower case, sorted, and absent when there are none. */

@@ -1,5 +1,6 @@
 import { notFound } from '@perennial/domain/errors';
 import { vendorOf } from '@perennial/domain/scope/rules';
+import { knownSite } from '@perennial/domain/ticket/context/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import type { Entry } from '@perennial/feature-kit/record/entry';
 import { msg } from '@perennial/messages/message';
@@ -19,7 +20,10 @@ const timelineOf = async (reading: Reading, customer: string, site: string | und
     store.tickets.list(scope, query),
     findRecords(reading, query),
   ]);
-  return [...tickets.items.map((one) => platformEntry('ticket', one, locale)), ...records]
+  return [
+    ...tickets.items.map((one) => platformEntry('ticket', { ...one, site: knownSite(one) }, locale)),
+    ...records,
+  ]
     .sort(newestFirst)
     .slice(0, timelineLength);
 };

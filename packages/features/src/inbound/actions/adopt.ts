@@ -90,7 +90,8 @@ export const adoptionOf = async (
   return { by: scope.actor, sender, intent, title, text };
 };
 
-/** Links the sender if the agent asked for it. @throws DomainError `inbound.refused` if no ticket took the message. */
+/** Links the sender if the agent asked for it, so that their other waiting mail follows.
+ * @throws DomainError `inbound.refused` if no ticket took the message. */
 export const concludeAdoption = async (
   store: Store,
   scope: Scope,
@@ -105,8 +106,9 @@ export const concludeAdoption = async (
     );
   if (!remember || !sender || from.identity || from.address === '') return message;
   const { senders, isStaff, isFormerStaff } = await store.senders.find(scope.tenant, channel, from.address);
-  if (senders.length === 0 && !isStaff && !isFormerStaff)
-    await store.senders.link(scope, channel, from.address, sender);
+  if (senders.length > 0 || isStaff || isFormerStaff) return message;
+  await store.senders.link(scope, channel, from.address, sender);
+  if (channel === 'email') await store.inbound.requeueUnknown(message);
   return message;
 };
 

@@ -6,7 +6,7 @@ import type { Customer } from '@perennial/domain/register/schema';
 import { oneLine, shorten } from '@perennial/domain/text/rules';
 import type { Inbound } from '@perennial/domain/ticket/commands/rules';
 import type { Guesses } from '@perennial/domain/ticket/context/rules';
-import { maxAttachments } from '@perennial/domain/ticket/message/rules';
+import { maxAttachments, openingFiles } from '@perennial/domain/ticket/message/rules';
 import { takesOutageConfirmation } from '@perennial/domain/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { listLimits } from '@perennial/domain/ticket/rules';
@@ -92,7 +92,7 @@ const open = async (
       ...(sender.email && { email: sender.email }),
       ...(sender.phone && { phone: sender.phone }),
     },
-    attachments: [...new Set(message.attachments.slice(0, maxAttachments).map((file) => file.sha256))],
+    ...openingFiles(message.attachments.slice(0, maxAttachments)),
     ...(cc.length > 0 && { cc }),
     inbound: id,
     ...(followUp && { followUpOf: followUp.no }),

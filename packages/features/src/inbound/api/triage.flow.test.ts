@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { aContract } from '../../testing/tenant.ts';
 import { remindOfTriage } from '../actions/answers.ts';
+import { processInbound } from '../actions/process.ts';
 import { type Inbox, openInbox } from './testing/inbox.ts';
 
 let box: Inbox;
@@ -256,4 +257,16 @@ test("a former colleague's address does not become a customer's", async () => {
   await box.li.post(`/tickets/${ticket}/cc`, { add: [email] });
   expect((await box.ticket(ticket)).cc).toEqual([email]);
   expect((await box.receive({ address: email, thread: ticket })).outcome).toBe('triage');
+});
+
+test('linking a sender takes their other waiting mail along, into the ticket that it answers', async () => {
+  const address = 'newcomer@acme.example';
+  const first = await box.receive({ address, externalId: 'first@acme.example' });
+  const second = await box.receive({ address, text: 'With lot numbers', references: ['first@acme.example'] });
+  const stranger = await box.receive({ address: 'stranger@example.org' });
+  const { ticket } = (await adopt(first, { customer: 'acme', remember: true })).json;
+  for (const { message } of await box.world.store.inbound.lease(10)) await processInbound(box.deps, message);
+  const read = async ({ id }) => (await box.li.get(`/inbound/${id}`)).json;
+  expect(await read(second)).toMatchObject({ outcome: 'appended', ticket });
+  expect((await read(stranger)).outcome).toBe('triage');
 });

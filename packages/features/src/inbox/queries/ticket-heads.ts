@@ -10,6 +10,7 @@ const fields = [
   'title',
   'customer',
   'site',
+  'sources',
   'type',
   'run',
   'state',

@@ -1,4 +1,5 @@
 import type { Task, TaskAction } from '@perennial/domain/record/task';
+import { knownSite } from '@perennial/domain/ticket/context/rules';
 import { type TicketTurn, turnOf } from '@perennial/domain/ticket/turn/rules';
 import type { Work } from '@perennial/feature-kit/record/entry';
 import type { Locale } from '@perennial/messages/translate';
@@ -32,7 +33,7 @@ type Sides = { staff: Work[]; customer: Work | undefined };
 const sidesOf = (ticket: TicketHead, locale: Locale): Sides => {
   const { level, state, lastSeq, lastCustomerSeq } = ticket;
   const turn = turnOf(ticket, ticket.lastWriter);
-  const entry = { ...platformEntry('ticket', ticket, locale), turn, lastSeq };
+  const entry = { ...platformEntry('ticket', { ...ticket, site: knownSite(ticket) }, locale), turn, lastSeq };
   // A new level or a customer's message makes it another item, which nobody has snoozed.
   const part = lastCustomerSeq ? `${level}.${lastCustomerSeq}` : level;
   const action = customerAction(ticket, turn);

@@ -3,6 +3,7 @@
 import { offeredLevel } from '@perennial/domain/contract/rules';
 import { nextInstant } from '@perennial/domain/sla/clock/rules';
 import type { FieldSources } from '@perennial/domain/ticket/context/rules';
+import { openingFiles } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
 import type { ExchangeTicket } from '@perennial/domain/ticket-import/schema';
@@ -61,7 +62,7 @@ export const recordOf = (
     urgency,
     ...textsOf(ticket),
     requester: { ...requester, name: requester.name ?? requester.email ?? '' },
-    attachments: [...new Set(ticket.attachments.map(({ sha256 }) => sha256))],
+    ...openingFiles(ticket.attachments),
     ...(tags.length > 0 ? { tags: [...new Set(tags)].sort() } : {}),
     ...(assignee === undefined ? {} : { assignee }),
     ...(ticket.requestType === undefined ? {} : { requestType: { name: ticket.requestType } }),

@@ -8,7 +8,7 @@ import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Actor, Scope } from '@perennial/domain/scope/rules';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import { sourceOf } from '@perennial/domain/ticket/context/rules';
-import { attachmentsOf, isCopyable } from '@perennial/domain/ticket/message/rules';
+import { attachmentsOf, isCopyable, openingFiles } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type CommandName, isUnresolved, messageChannels } from '@perennial/domain/ticket/rules';
 import type { RefileBody } from '@perennial/domain/ticket/schema';
@@ -17,6 +17,7 @@ import { contextMessages } from '@perennial/messages/ticket-context';
 import { everyItem } from '@perennial/store/every-item';
 import { linkId } from '@perennial/store/inbound/row';
 import type { UseCaseDeps } from '../../deps.ts';
+import { filesOf } from '../queries/files.ts';
 import { envelopeOf } from './envelope.ts';
 import { giveCommand } from './give-command.ts';
 import { moduleOf } from './module-of.ts';
@@ -70,7 +71,7 @@ const requestOf = async ({ deps, scope, old, body }: Refiling): Promise<OpenRequ
     type,
     title,
     description: hasDescription ? old.description : title,
-    attachments: hasDescription ? old.attachments : [],
+    ...openingFiles(hasDescription ? await filesOf(deps.store, scope, old) : []),
     site,
     module: body.module ?? usable.module,
     impact,

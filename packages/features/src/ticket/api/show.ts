@@ -4,6 +4,7 @@ import { route } from '@perennial/service-kit/route';
 import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import type { Routes } from '../../api-deps.ts';
 import { ticketEntitlementView } from '../../entitlement/api/index.ts';
+import { filesOf } from '../queries/files.ts';
 import { offerTo } from './action/offer.ts';
 import { findTicket } from './find.ts';
 import { ticketDetailSchema } from './responses.ts';
@@ -29,7 +30,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
         readerOf({ store, now }, scope, [record]),
         store.entitlements.ofTicket(scope, record.no),
         approvalOf(store, scope, record),
-        store.attachments.describe(scope, [...new Set(record.attachments)]),
+        filesOf(store, scope, record),
         namesOf(store, scope, [
           assignee,
           ...(plan?.nextSteps.map(({ owner }) => owner) ?? []),
@@ -40,12 +41,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
       ]);
       return respond({
         ...ticketView(record, scope, { ...reader, approval }, urls),
-        files: files.map(({ sha256, name = sha256.slice(0, 12), type, bytes }) => ({
-          sha256,
-          name,
-          type,
-          bytes,
-        })),
+        files,
         offer,
         replyReaders: contacts && replyReaders(contacts, record).map(({ name }) => name),
         names: Object.fromEntries(names),

@@ -5,6 +5,7 @@ import { linkMessages } from '@perennial/messages/personal-link';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 import { namesOf } from '../api/views/names.ts';
+import { filesOf } from '../queries/files.ts';
 import type { TicketHolder } from './holder.ts';
 
 export const ratings = [5, 4, 3, 2, 1] as const;
@@ -34,9 +35,9 @@ const textOf = ({ kind, data, actor, reason }: TicketEvent): string => {
 
 const entriesOf = async (store: Store, { scope, ticket, locale }: TicketHolder): Promise<Entry[]> => {
   const t = linkMessages(locale);
-  const [events, described] = await Promise.all([
+  const [events, files] = await Promise.all([
     everyItem((page) => store.tickets.timeline(scope, ticket.no, page)),
-    store.attachments.describe(scope, ticket.attachments),
+    filesOf(store, scope, ticket),
   ]);
   const names = await namesOf(
     store,
@@ -66,12 +67,12 @@ const entriesOf = async (store: Store, { scope, ticket, locale }: TicketHolder):
     author: (opener?.kind === 'customer' && opener.name) || ticket.requester.name,
     at: ticket.openedAt,
     text: ticket.description,
-    files: described.map(({ sha256, name = sha256.slice(0, 12) }) => ({ sha256, name })),
+    files,
   };
   return [description, ...entries.filter(({ caption, text, files }) => caption || text || files.length > 0)];
 };
 
-/** Oldest first, beginning with the description. After a merge, it also has the link's own ticket. */
+/** Oldest first, beginning with the description. After a merge or follow-up, it also has the link's own ticket. */
 export const conversationOf = async (store: Store, holder: TicketHolder): Promise<Entry[]> => {
   const entries = await entriesOf(store, holder);
   const own = holder.no !== holder.ticket.no && (await store.tickets.get(holder.scope, holder.no));

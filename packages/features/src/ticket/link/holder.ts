@@ -2,6 +2,7 @@ import { claimedTicket } from '@perennial/channels/email/trace';
 import { isTicketReader, knownContacts, sameAddress } from '@perennial/domain/notice/subscribers';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { isEnded } from '@perennial/domain/ticket/rules';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import type { Context } from 'hono';
@@ -9,14 +10,22 @@ import { findHolder, type Holder, type LinkDeps } from '../../personal-link/hold
 import type { Store } from '../../store.ts';
 
 export type TicketHolder = Holder & {
-  /** The link's ticket, or the one that it was merged into. */
+  /** The link's ticket, or the one that it was merged into or is continued in. */
   ticket: TicketRecord;
+  isFollowUp: boolean;
   isListed: boolean;
   /** A colleague in CC may read, but neither writes nor rates as the customer. */
   isStaff: boolean;
 };
 
-const maxMerges = 20;
+const maxSteps = 20;
+
+/** A reply to an ended ticket opens a follow-up. Reopening the ended one as well would make two. */
+const successorOf = async (store: Store, ticket: TicketRecord): Promise<string | undefined> => {
+  if (ticket.merged) return ticket.merged.into;
+  const followUp = isEnded(ticket.state) ? await store.tickets.followUpOf(ticket) : undefined;
+  return followUp?.state === 'cancelled' ? undefined : followUp?.no;
+};
 
 const readable = async (store: Store, scope: Scope, no: string, address: string) => {
   const ticket = (await store.tickets.get(scope, no))?.record;
@@ -42,11 +51,14 @@ export const ticketHolderOf = async (
   if (!holder) return undefined;
   const { scope, address } = holder;
   let current = await readable(store, scope, claimed.no, address);
-  for (let merges = 0; current?.ticket.merged && merges < maxMerges; merges += 1) {
-    const target = await readable(store, scope, current.ticket.merged.into, address);
+  let isFollowUp = false;
+  for (let steps = 0; current && steps < maxSteps; steps += 1) {
+    const next = await successorOf(store, current.ticket);
+    const target = next === undefined ? undefined : await readable(store, scope, next, address);
     if (!target) break;
+    isFollowUp ||= !current.ticket.merged;
     current = target;
   }
   const { isStaff, isFormerStaff } = await store.senders.find(tenant, 'email', address);
-  return current && !isFormerStaff ? { ...holder, ...current, isStaff } : undefined;
+  return current && !isFormerStaff ? { ...holder, ...current, isFollowUp, isStaff } : undefined;
 };

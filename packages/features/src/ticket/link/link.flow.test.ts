@@ -1,5 +1,6 @@
 import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { afterAll, expect, test } from 'vitest';
+import { storeFile } from '../../inbound/actions/store-file.ts';
 import { openInbox } from '../../inbound/api/testing/inbox.ts';
 import { documentLinkOf } from '../../report/link/url.ts';
 import { ticketLinkOf, withTicketLink } from './url.ts';
@@ -178,4 +179,31 @@ test('a contact acknowledges a change notice of her own company', async () => {
   expect(await acknowledged()).toBeUndefined();
   await press({ action: 'acknowledge' });
   expect((await acknowledged()).note).toContain('Consultant');
+});
+
+test('after a reply has opened a follow-up, the link leads there and does not reopen the closed ticket', async () => {
+  const no = await open();
+  await command(no, 'answer', { text: 'Press F5.' });
+  await (await visit(linkOf(no)))({ rating: '5' });
+  const press = await visit(linkOf(no));
+  const { ticket: followUp } = await box.receive({ thread: no, text: 'The button is still grey' });
+  expect(followUp).not.toBe(no);
+  expect((await press({ action: 'reopen' })).status).toBe(409);
+  expect((await box.ticket(no)).state).toBe('closed');
+  expect(await read(linkOf(no))).toMatch(/is continued in this ticket.*still grey.*Press F5/s);
+});
+
+test('equal files keep the names that their senders gave them', async () => {
+  const mailed = async (name, address) => {
+    const file = await storeFile(store, 'north', { bytes: Buffer.from('one template'), name });
+    return (await box.receive({ address, attachments: [file] })).ticket;
+  };
+  await mailed('acme-wages.txt', email);
+  const no = await mailed('bohai.txt', 'zhao@bohai.example');
+  const { files } = await box.ticket(no);
+  expect(files).toMatchObject([{ name: 'bohai.txt' }]);
+  expect(await read(linkOf(no, 'zhao@bohai.example'))).toContain('bohai.txt');
+  const { sha256 } = files[0];
+  const typed = await open({ attachments: [sha256], attachmentNames: { [sha256]: 'typed.txt' } });
+  expect((await box.ticket(typed)).files).toMatchObject([{ name: 'typed.txt' }]);
 });

@@ -69,7 +69,7 @@ ${files.map(({ sha256, name }) => html`<p><a href="${visit.path}?file=${sha256}"
   const links = html`<p><a href="/hooks/subscription/${tenant}/${token}">${t('subscription')}</a> ·
 <a href="${visit.deps.consoleUrl}/tickets/${no}">${t('portal')}</a></p>`;
   return html`<p>${no} · <b>${t(`state.${stateOf(ticket)}`)}</b></p>
-${holder.no !== no && html`<p class="note">${t('merged', { from: holder.no })}</p>`}
+${holder.no !== no && html`<p class="note">${t(holder.isFollowUp ? 'continued' : 'merged', { from: holder.no })}</p>`}
 ${result.done && html`<p role="status" class="note">${t(`done.${result.done}`)}</p>`}
 ${result.error && html`<p role="alert" class="fault">${t(`error.${result.error}`)}</p>`}
 ${latest}${formOf(visit, holder, result)}

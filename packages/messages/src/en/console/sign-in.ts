@@ -202,7 +202,8 @@ export const signIn = {
   'portalCode': 'Customers: sign in with a mailed code',
   'portalCode.intro':
     'Enter the address that your vendor has on file. Owners and staff sign in with their password.',
-  'portalCode.sent': 'If this address may sign in with a code, we have sent one. It works for 5 minutes',
+  'portalCode.sent':
+    'If this address may sign in with a code, we have sent one. It works for 5 minutes. If none arrives, ask your vendor to add your address',
   'portalCode.customer': 'Choose a company',
   'error.wrongSentCode': 'The code is wrong or has expired. Check it, or request a new one.',
   'error.tooManyCodes': 'You can get one code a minute, five an hour and ten a day. Try again later.',

@@ -102,7 +102,7 @@ export const ticket = {
   'timeline.api': 'API',
 
   'related.title': 'Related',
-  'related.openTickets': 'Open tickets at the site when created',
+  'related.openTickets': 'Possibly related tickets, open when created',
   'related.runs': 'Migrations and upgrades when created',
   'related.changes': 'Recent changes',
   'related.interfaces': 'Interfaces',

@@ -1,4 +1,5 @@
 export const attachment = {
+  'attachment.notListed': 'Each name must belong to a hash in `attachments`.',
   'attachment.notUploaded': 'Upload the attachment first: POST /v1/attachments',
   'attachment.someMissing': 'An attachment has not been uploaded.',
   'attachment.hashFormat': 'Use the SHA-256 that POST /v1/attachments returned (64 hex digits).',

@@ -66,7 +66,8 @@ export const inbound = {
   'adopt.notes': 'What the caller said',
   'adopt.email': 'Email address for notifications',
   'adopt.remember': 'Link this sender to the customer',
-  'adopt.rememberHint': 'They can then open tickets and see the status of the customer’s tickets.',
+  'adopt.rememberHint':
+    'Their messages then open tickets, and can ask for the status of the customer’s tickets. For the portal, add them on the customer’s page.',
   'adopt.submit': 'Adopt',
   'adopt.log': 'Log the call',
   'dismiss.label': 'Dismiss',

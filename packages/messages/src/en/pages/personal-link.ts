@@ -18,6 +18,7 @@ export const personalLink = {
   'state.closed': 'Closed',
   'state.cancelled': 'Cancelled',
   'state.merged': 'Merged into another ticket',
+  'continued': '{from} is continued in this ticket.',
   'merged': '{from} was merged into this ticket.',
   'earlier': 'Earlier messages',
   'text': 'Your reply',

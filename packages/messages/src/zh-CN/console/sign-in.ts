@@ -191,7 +191,7 @@ export const signIn = {
   'codeSent.wecom': '已发送至您的企业微信，5 分钟内有效',
   'portalCode': '客户免密登录',
   'portalCode.intro': '请输入您在服务商处登记的邮箱。客户负责人和服务商员工请使用密码登录。',
-  'portalCode.sent': '如该邮箱可免密登录，验证码已发出，5 分钟内有效',
+  'portalCode.sent': '如该邮箱可免密登录，验证码已发出，5 分钟内有效。如未收到，请联系服务商登记该邮箱',
   'portalCode.customer': '请选择公司',
   'error.wrongSentCode': '验证码不正确或已过期，请核对或重新获取。',
   'error.tooManyCodes': '验证码每分钟可发送一次，每小时最多五次，每天最多十次，请稍后重试。',

@@ -105,7 +105,7 @@ export const ticket = {
   'timeline.api': 'API',
 
   'related.title': '相关信息',
-  'related.openTickets': '建单时同站点的未关闭工单',
+  'related.openTickets': '建单时可能相关的未关闭工单',
   'related.runs': '建单时进行中的迁移和升级',
   'related.changes': '近期变更',
   'related.interfaces': '接口',

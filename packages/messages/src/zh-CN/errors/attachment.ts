@@ -2,6 +2,7 @@ import type { attachment as en } from '../../en/errors/attachment.ts';
 import type { Translation } from '../../translate.ts';
 
 export const attachment = {
+  'attachment.notListed': '每个文件名都须对应 `attachments` 中的一个哈希值。',
   'attachment.notUploaded': '请先上传附件：POST /v1/attachments',
   'attachment.someMissing': '有附件尚未上传。',
   'attachment.hashFormat': '请填写 POST /v1/attachments 返回的 SHA-256（64 位十六进制）。',

@@ -68,7 +68,8 @@ export const inbound = {
   'adopt.notes': '通话内容',
   'adopt.email': '接收通知的邮箱',
   'adopt.remember': '将该发件人关联到此客户',
-  'adopt.rememberHint': '关联后，对方可直接提交工单，并查询该客户的工单进度。',
+  'adopt.rememberHint':
+    '关联后，对方来信即可直接建单，也可来信查询该客户的工单进度。如需登录门户，请在客户页面添加此人。',
   'adopt.submit': '转为工单',
   'adopt.log': '登记通话',
   'dismiss.label': '忽略',

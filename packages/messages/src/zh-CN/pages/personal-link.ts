@@ -21,6 +21,7 @@ export const personalLink = {
   'state.closed': '已关闭',
   'state.cancelled': '已取消',
   'state.merged': '已合并至其他工单',
+  'continued': '{from} 的后续问题在本工单中继续处理。',
   'merged': '{from} 已合并至本工单。',
   'earlier': '此前的沟通记录',
   'text': '回复内容',

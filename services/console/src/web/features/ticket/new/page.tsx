@@ -1,5 +1,6 @@
 import { Group, Paper, Stack, Text } from '@mantine/core';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+import { openingFiles } from '@perennial/domain/ticket/message/rules';
 import { customerMessages } from '@perennial/features/customer/messages';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -80,8 +81,7 @@ export const NewTicketPage = () => {
   });
   const send = async (body: object, key: string) => {
     if (uploads.pending > 0) throw new Error(t('files.wait'));
-    const attachments = files.map(({ sha256 }) => sha256);
-    return postForm('/v1/tickets', { body: { ...body, attachments }, idempotencyKey: key });
+    return postForm('/v1/tickets', { body: { ...body, ...openingFiles(files) }, idempotencyKey: key });
   };
   return (
     <Stack maw={760} mx="auto">

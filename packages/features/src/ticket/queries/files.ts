@@ -1,0 +1,19 @@
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { Store } from '../../store.ts';
+
+/** The files that a ticket was opened with, under the names that they had then. */
+export const filesOf = async (
+  store: Pick<Store, 'attachments'>,
+  scope: Scope,
+  { attachments, attachmentNames = {} }: TicketRecord,
+): Promise<MessageAttachment[]> =>
+  (await store.attachments.describe(scope, [...new Set(attachments)])).map(
+    ({ sha256, name, type, bytes }) => ({
+      sha256,
+      name: attachmentNames[sha256] ?? name ?? sha256.slice(0, 12),
+      type,
+      bytes,
+    }),
+  );
