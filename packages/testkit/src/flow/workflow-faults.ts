@@ -8,6 +8,15 @@ type Fault = (client: Temporal['client'], workflowId: string) => Promise<unknown
 
 const signals: Record<string, string> = { wave: 'order', approval: 'command' };
 
+/** Unlike `describe`, it decodes no memo, so the client needs no key. */
+const currentRun = async (client: Temporal['client'], workflowId: string): Promise<string | undefined> => {
+  const found = await client.workflowService.describeWorkflowExecution({
+    namespace: client.options.namespace,
+    execution: { workflowId },
+  });
+  return found.workflowExecutionInfo?.execution?.runId ?? undefined;
+};
+
 export const workflowFaults = {
   terminated: (client, workflowId) => client.workflow.getHandle(workflowId).terminate('test'),
   cancelled: (client, workflowId) => client.workflow.getHandle(workflowId).cancel(),
@@ -19,7 +28,7 @@ export const workflowFaults = {
   /** To its first task, with its signals and updates applied again. */
   async reset(client, workflowId) {
     // A run that has just continued as new has no completed task yet, and the next run may begin meanwhile.
-    const { runId } = await client.workflow.getHandle(workflowId).describe();
+    const runId = await currentRun(client, workflowId);
     const firstTask = async () => {
       const { events } = await client.workflow.getHandle(workflowId, runId).fetchHistory();
       return events?.find((event) => event.workflowTaskCompletedEventAttributes);
@@ -35,11 +44,7 @@ export const workflowFaults = {
   },
   async deleted(client, workflowId) {
     const { namespace } = client.options;
-    const found = await client.workflowService.describeWorkflowExecution({
-      namespace,
-      execution: { workflowId },
-    });
-    const runId = found.workflowExecutionInfo?.execution?.runId ?? undefined;
+    const runId = await currentRun(client, workflowId);
     await client.workflowService.deleteWorkflowExecution({
       namespace,
       workflowExecution: { workflowId, runId },
