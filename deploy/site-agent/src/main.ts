@@ -4,6 +4,7 @@
  * The file is what `perennial agent add` printed; it holds the agent's key.
  */
 import { readConfig } from './config.ts';
+import { searchPath } from './env.ts';
 import { startAgent } from './start.ts';
 import { systemWarnings } from './system.ts';
 
@@ -21,5 +22,6 @@ const config = await readConfig(file).catch((e: unknown) => {
   process.stderr.write(`${file}: ${e instanceof Error ? e.message : String(e)}\n`);
   process.exit(2);
 });
-const agent = startAgent(config, (line) => process.stderr.write(`${new Date().toISOString()} ${line}\n`));
+const log = (line: string): void => void process.stderr.write(`${new Date().toISOString()} ${line}\n`);
+const agent = startAgent(config, log, searchPath);
 for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => void agent.stop());

@@ -30,6 +30,17 @@ test('a truncated program does not run', async () => {
   expect(existsSync(join(folder, 'ran'))).toBe(true);
 });
 
+test('scripts search the given path before the system’s, unless their env sets PATH', async () => {
+  await writeFile(join(folder, 'uname'), '#!/bin/sh\necho own', { mode: 0o755 });
+  const outputOf = async (path: string, env = {}) => {
+    const target = journalTarget(localShell(path), { folder, env, secrets: [] });
+    return JSON.stringify(await target.ask({ ...question, script: 'uname' }, { signal }));
+  };
+  expect(await outputOf(folder)).toContain('own');
+  expect(await outputOf(folder, { PATH: '/usr/bin:/bin' })).toContain('Linux');
+  expect(await outputOf('.:')).toContain('Linux');
+});
+
 test('reports a missing or unwritable folder', async () => {
   const absent = targetAt(join(folder, 'absent')).ask(question, { signal });
   await expect(absent).rejects.toThrow(SiteUnavailable);

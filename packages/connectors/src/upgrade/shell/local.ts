@@ -6,16 +6,23 @@ import type { Shell } from './port.ts';
 import { sendProgram } from './send.ts';
 import { textTail } from './tail.ts';
 
-const path = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** The machine this process runs on. Nothing of the process's own environment is handed on: it holds secrets. */
-export const localShell = (): Shell => ({
+/** Relative entries are dropped: they would find programs in the site's folder. */
+const pathOf = (first: string): string =>
+  [...new Set(`${first}:${systemPath}`.split(':'))].filter((one) => one.startsWith('/')).join(':');
+
+/**
+ * The machine this process runs on. Nothing of the process's own environment is handed on: it holds secrets.
+ * `path` is searched before the system's folders.
+ */
+export const localShell = (path = ''): Shell => ({
   run: (program, { signal, beat }) =>
     new Promise((resolve, reject) => {
       signal.throwIfAborted();
       const child = spawn('/bin/sh', ['-s'], {
         cwd: '/',
-        env: { PATH: path, HOME: homedir(), LANG: 'C.UTF-8' },
+        env: { PATH: pathOf(path), HOME: homedir(), LANG: 'C.UTF-8' },
         // A separate process group: it misses our signals and can be killed as a whole.
         detached: true,
       });

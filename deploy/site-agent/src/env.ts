@@ -1,0 +1,1 @@
+export const searchPath: string | undefined = process.env.PATH;
