@@ -86,6 +86,14 @@ test('a withdrawn offer is named by its time, so that it is not taken for its re
   expect(approvalText(event('expired'), offer, owner).subject).toBe('已撤销或过期：一厂割接');
 });
 
+test.each([{}, { reason: 'replaced' }])('an ended request is named but not repeated: %o', (more) => {
+  const ended = { ...summarized, state: 'expired' };
+  const { text } = approvalText(event('expired', more), ended, reader('zh-CN', { isSigner: false }));
+  expect(text).toMatch(/^以下申请已撤销或过期/);
+  expect(text).toContain(`\n\n一厂割接\n\n查看详情：\n${url}`);
+  expect(text).not.toContain('同意切换');
+});
+
 test('a group chat gets only the link', () => {
   expect(approvalText(event('requested'), summarized, reader('en', { isGroup: true }))).toEqual({
     subject: 'An approval has been updated',
@@ -110,7 +118,7 @@ test('a missed deadline names no rejecter, and asks for no signature', () => {
 /** What nobody is written to about. */
 const silent = ['signed', 'signature-refused', 'command-refused', 'execution-begun', 'reviewed'];
 
-test.each(approvalEventKinds.filter((kind) => !silent.includes(kind)))(
+test.each(approvalEventKinds.filter((kind) => kind !== 'expired' && !silent.includes(kind)))(
   '%s has words in both languages',
   (kind) => {
     for (const locale of ['en', 'zh-CN'] as const)

@@ -93,11 +93,14 @@ export const approvalText = (event: ApprovalEvent, record: ApprovalRecord, reade
     ? t(awaitsReview(record) ? 'approval.pleaseReview' : 'approval.pleaseSign')
     : outcome;
   const title = titleIn(record, locale);
-  // An offer that is withdrawn must not be read once more as an offer.
-  const body =
-    isConfirmable(record) && event.kind === 'expired'
-      ? [t('approval.confirmEnded', { time: timeText(record.openedAt, defaultTimeZone, locale) }), title]
-      : [headline(event, record, locale), briefMessage(record, locale) ?? summaryText(record, locale)];
+  // A request that is withdrawn or has expired is only named, so that it is not read once more as a request.
+  const hasEnded = event.kind === 'expired';
+  const body = [
+    hasEnded && isConfirmable(record)
+      ? t('approval.confirmEnded', { time: timeText(record.openedAt, defaultTimeZone, locale) })
+      : headline(event, record, locale),
+    hasEnded ? title : (briefMessage(record, locale) ?? summaryText(record, locale)),
+  ];
   // The link is last, where chat channels keep it when they cut the text.
   const link = `${t(isSigner ? 'approval.signAt' : 'approval.readAt')}\n${url}`;
   return {
