@@ -104,6 +104,23 @@ test.each([
   expect(list.knowsOwnObjects ? coverageFrom(list, mergeExclusions()).ownObjects : undefined).toEqual(own);
 });
 
+test('what a migration left in the database is not the customer’s own', () => {
+  const ours = [
+    'perennial_delivery',
+    'perennial_delivered_rows.PRIMARY',
+    'perennial_removed_rows',
+    'perennial_change_m1001',
+    'lot.perennial_m1001_0123456789_insert',
+    'lot.perennial_frozen',
+    'perennial',
+    'perennial.quarantine.quarantine_pkey',
+  ];
+  const items = triggers('a', ...ours, 'perennial_plants');
+  const list = listed({ items }, { peers: [aSurvey({ staging: true, items: triggers('a') })] });
+  expect(list.items.map(({ name }) => name)).toEqual(['perennial_plants']);
+  expect(coverageFrom(list, mergeExclusions()).ownObjects).toEqual(['trigger perennial_plants']);
+});
+
 test('an item stays new for 30 days, and an outage forgets nothing', () => {
   const at = Date.UTC(2026, 0, 1);
   const items = named('databases', 'erp', 'erp_002');

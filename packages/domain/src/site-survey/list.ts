@@ -38,6 +38,15 @@ const isListed = (patterns: readonly string[] | undefined, item: FoundItem): boo
   return patterns?.some((pattern) => names.some((name) => matches(pattern, name))) ?? false;
 };
 
+/** What migrations leave in a database: the ledger, change capture and the freeze. Keys and triggers are `table.name`. */
+const perennialObjects = [
+  /^perennial(\.|$)/,
+  /(^|\.)perennial_(delivery|delivered_rows|removed_rows|reverse|change_\w+|frozen(_\w+)?)(\.|\(|$)/,
+  /(^|\.)perennial_\w+_[0-9a-f]{10}_[a-z]+(\(\))?$/,
+];
+
+const isPerennials = ({ name }: FoundItem): boolean => perennialObjects.some((one) => one.test(name));
+
 /** The objects of other customers' sites, and those of staging sites. What either group lacks is the customer's own. */
 const standardObjects = ({ customer, staging }: SiteSurvey, peers: readonly SiteSurvey[]): Set<string>[] => {
   const complete = peers.filter(
@@ -73,7 +82,8 @@ export const listOf = (
     return isListed(cover?.[kind], item) || isListed(survey.cover[kind], item) ? 'covered' : 'uncovered';
   };
   const standards = standardObjects(survey, peers);
-  const all = survey.items.map((item) => ({
+  const items = survey.items.filter((item) => item.kind !== 'objects' || !isPerennials(item));
+  const all = items.map((item) => ({
     ...item,
     state: stateOf(item),
     isOwn: item.kind === 'objects' && standards.some((ids) => !ids.has(objectId(item))),
