@@ -5,17 +5,16 @@ import { textRows } from '@perennial/connectors/database/postgres/session';
 import { redirect, usedLiveTables } from '@perennial/connectors/database/rehearsal/redirect';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { smokeChecksOf } from '@perennial/domain/migration/plan/smoke';
-import { thresholdFindings } from '@perennial/domain/migration/quarantine/thresholds';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { capped } from '../flow/capped.ts';
 import { accountLoad } from './accounting/account.ts';
 import { grantApplication } from './application.ts';
 import { trySequences } from './compare-sequences.ts';
 import { advanceTarget } from './counters.ts';
-import { accountsOf } from './counts-of.ts';
 import type { StepDeps } from './deps.ts';
 import { rehearseLargeObjects } from './large-objects.ts';
 import { loadName, skipping, stepOfRun } from './open-run.ts';
+import { quarantineFindings } from './quarantine-findings.ts';
 import { recordChecks } from './record-measured.ts';
 import { rehearseRollback } from './rehearse-rollback.ts';
 import type { OpenRun } from './run-context.ts';
@@ -55,7 +54,7 @@ export const checkLoad =
   (of) =>
     stepOfRun(deps, skipping(of, 'sizes'), async (run) => {
       const isRehearsal = of.load !== loadName;
-      const accounts = isRehearsal ? await accountsOf(run) : [];
+      const quarantined = isRehearsal ? await quarantineFindings(run) : [];
       // The go/no-go includes the reconciliation, so it is brought up to date.
       if (!isRehearsal) await deps.reports.note(of.tenant, of.no, (await accountLoad(run, of)).measured);
       const rollback = await rehearseRollback(run);
@@ -68,7 +67,7 @@ export const checkLoad =
       const findings = [
         ...stepResultOf([...rollback, ...objects]).findings,
         ...stepResultOf(smoke.filter(({ verdict }) => verdict !== 'skipped')).findings,
-        ...thresholdFindings(run.plan, accounts),
+        ...quarantined,
       ];
       const verdict = findings.length === 0 ? 'passed' : 'failed';
       return { verdict, findings: capped(findings) };

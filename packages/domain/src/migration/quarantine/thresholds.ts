@@ -6,6 +6,8 @@ import type { Finding, RowCounts } from '../run/rules.ts';
 
 const defaults = { maxPercent: 1, maxTablePercent: 10 };
 
+const head = { id: 'quarantine.threshold', verdict: 'failed' } as const;
+
 /** Undefined within the limit. The share is rounded up, so that it never looks equal to a limit that it exceeds. */
 const excessOf = ({ read, quarantined }: RowCounts, max: number) =>
   quarantined * 100 > max * read
@@ -21,7 +23,6 @@ export const thresholdFindings = (
   // A plan that allows 30 % overall cannot mean 10 % of each table.
   const { maxTablePercent = Math.max(defaults.maxTablePercent, maxPercent) } = quarantine;
   const own = new Map(Object.entries(quarantine.tables ?? {}));
-  const head = { id: 'quarantine.threshold', verdict: 'failed' } as const;
   const overall = excessOf(tables.reduce(addRows, noRows), maxPercent);
   return [
     ...(overall ? [{ ...head, ...asEvidence(explained('quarantine.overall', overall)) }] : []),
@@ -32,4 +33,10 @@ export const thresholdFindings = (
         : [];
     }),
   ];
+};
+
+/** Replaces the threshold findings of a migration from sheets, where the remedy is to correct the sheets. */
+export const sheetsFinding = (tables: readonly RowCounts[]): Finding => {
+  const { read, quarantined } = tables.reduce(addRows, noRows);
+  return { ...head, ...asEvidence(explained('quarantine.sheets', { read, quarantined })) };
 };

@@ -3,6 +3,11 @@ export const quarantine = {
     'The rehearsal quarantined {quarantined} of {read} rows ({percent} %); the plan allows {max} %.',
   'quarantine.overall.remedy':
     'See why with `perennial migrate quarantine list`, then correct the mapping or raise quarantine.maxPercent with `perennial migrate edit-plan`.',
+  'quarantine.sheetRow': '{sheet}, row {line} cannot be loaded: {cause}',
+  'quarantine.sheets':
+    'The rehearsal could not load {quarantined} of the {read} rows of the sheets, which is more than the plan allows.',
+  'quarantine.sheets.remedy':
+    'Correct the sheets, then select “Reload” on the migration’s page. Its Quarantine tab lists all these rows.',
   'quarantine.table':
     'The rehearsal quarantined {quarantined} of {read} rows of this table ({percent} %); the plan allows {max} %.',
   'quarantine.table.remedy':

@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
+import { storedIn } from '@perennial/messages/stored/read';
 import { sheetOf, xlsxOf } from '@perennial/tabular/testing/workbook';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { aPostgres, draftedRun } from '../testing/target-world.ts';
@@ -73,7 +74,19 @@ test.each(Object.entries(files))('%s', async (name, content) => {
   });
   expect(await target.sql("SELECT FROM pg_namespace WHERE nspname = 'perennial'")).toEqual([]);
 
-  const findings = [...(await run.step('probe')), ...(await run.load())];
+  const findings = await run.step('probe');
+  await run.copyRehearsal();
+  const [, ...blockers] = await run.stepWith('checkLoad', { load: 'rehearsal-1' });
+  expect(blockers.flatMap((text) => storedIn('zh-CN', text).split('\n'))).toEqual([
+    expect.stringMatching(
+      /^演练共读取表格 6 行，其中 2 行无法载入.*请更正表格，再在迁移页面选择“重新载入”。/,
+    ),
+    'lots 第 7 行无法载入：qty：该值不是整数。',
+    'lots 第 8 行无法载入：表 lot 中已有相同键的行。',
+  ]);
+  await run.stepWith('endRehearsal', { load: 'rehearsal-1' });
+
+  findings.push(...(await run.load()));
   expect(findings.filter((text) => text.includes('"X"'))).toEqual([
     expect.stringContaining('lots, row 6: "X" was not loaded from items'),
   ]);

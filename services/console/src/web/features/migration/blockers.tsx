@@ -54,7 +54,9 @@ const One = ({ run, blocker }: { run: MigrationDetail; blocker: Blocker }) => {
           .filter(Boolean)
           .join(' · ')}
       </Text>
-      <Text size="sm">{explain(reason)}</Text>
+      <Text size="sm" style={{ whiteSpace: 'pre-line' }}>
+        {explain(reason)}
+      </Text>
       <Group gap="xs">
         {run.next.includes('retry') ? (
           <Button
