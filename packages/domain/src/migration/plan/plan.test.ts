@@ -220,6 +220,7 @@ test.each([
     'unknown',
     'Unknown field',
   ],
+  ['nothing mapped yet', { ...aPlan(), tables: undefined }, '/tables', 'missing', 'Map at least one table.'],
   ['no tables', { ...aPlan(), tables: [] }, '/tables', 'too_small', 'at least one table'],
   [
     'more tables than one run takes',

@@ -124,6 +124,8 @@ const application = closed({ role: identifier, grants: z.array(grant).max(100).o
 const policy = z.enum(policyIds);
 const percent = z.number().min(0).max(100);
 
+const tablesRequired = rule('plan.tablesRequired');
+
 /** A plan as its author writes it, already read from YAML or JSON. `readPlan` holds the rules across fields. */
 export const planFile = closed({
   version: z.literal([1, 2, 3]),
@@ -135,8 +137,10 @@ export const planFile = closed({
   staging: closed({ connection: z.union([z.literal('built-in'), connection]) }).optional(),
   replaces: planId.optional(),
   tables: z
-    .array(tablePlan)
-    .min(1, rule('plan.tablesRequired'))
+    .array(tablePlan, {
+      error: (issue) => (issue.input === undefined ? tablesRequired.error(issue) : undefined),
+    })
+    .min(1, tablesRequired)
     .max(maxPlanTables, rule('plan.tooManyTables', { max: maxPlanTables })),
   // Listed for its error messages: a valid list has been moved into `tables` by now.
   plainTables: plainTables.optional(),

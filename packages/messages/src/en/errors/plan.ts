@@ -9,7 +9,7 @@ export const plan = {
   'plan.connection': 'Name the connection as secret:NAME or env:NAME. A plan must never contain credentials.',
   'plan.exclusionEmpty':
     'Name what is excluded: schemas, tables, columns, sequences, features or largeObjects.',
-  'plan.tablesRequired': 'Name at least one table.',
+  'plan.tablesRequired': 'Map at least one table.',
   'plan.tooManyTables':
     'A migration takes at most {max} tables. Split the plan, and keep tables that reference each other together.',
   'plan.minSessions': 'Each lane needs two sessions on the source.',

@@ -12,7 +12,7 @@ export const plan = {
   'plan.unknownReference': '方案中没有{what, select, table {表} other {一致性校验}}“{name}”。',
   'plan.connection': '请以 secret:NAME 或 env:NAME 指定连接，方案中不能出现凭据。',
   'plan.exclusionEmpty': '请填写排除的对象：schemas、tables、columns、sequences、features 或 largeObjects。',
-  'plan.tablesRequired': '请至少填写一张表。',
+  'plan.tablesRequired': '请至少映射一张表。',
   'plan.tooManyTables': '一次迁移最多包含 {max} 张表，请拆分方案，并将相互引用的表放在一起。',
   'plan.minSessions': '每个并发通道需要两个源库会话。',
   'plan.rateRequired': '请用 `rowsPerSecond` 指定该时段以外的限速。',
