@@ -15,9 +15,17 @@ export const mysqlTitle = (title: string): string =>
 
 /** MySQL 8.4 with its default SQL mode, collation, authentication and binary log. */
 export const startMysql = (flags: readonly string[] = []): Promise<TestMysqlServer> => {
-  const small = ['--innodb-redo-log-capacity=16M', '--innodb-flush-method=nosync', '--sync-binlog=0'];
+  // This setting is fixed when the data directory is created.
+  const fixed = flags.filter((flag) => flag === '--lower-case-table-names=1');
+  const name = fixed.length > 0 ? 'mysql-lower' : 'mysql';
+  const small = [
+    '--innodb-redo-log-capacity=16M',
+    '--innodb-flush-method=nosync',
+    '--sync-binlog=0',
+    ...fixed,
+  ];
   // The X plugin would listen on a fixed port of every interface.
-  return startServer({ name: 'mysql', server, install: [server, '--initialize-insecure'], small }, [
+  return startServer({ name, server, install: [server, '--initialize-insecure'], small }, [
     '--mysqlx=OFF',
     ...flags,
   ]);

@@ -6,12 +6,20 @@ import { mariadbMissing, startMariadb } from '../../testing/mariadb.ts';
 import { mysqlMissing, startMysql } from '../../testing/mysql.ts';
 
 const users = ['erp', 'plain', 'app', 'mes', 'wms', 'caller', 'staff', 'wild', 'edi', 'reader', 'neighbour'];
+const lowerCase = '--lower-case-table-names=1';
 const event = (name, rest = '') =>
   `CREATE DEFINER = erp EVENT ${name} ON SCHEDULE EVERY 1 DAY STARTS '2037-01-01' ${rest} DO DELETE FROM lot`;
 
 for (const [name, isMissing, start, kill] of [
   ['MariaDB', mariadbMissing, startMariadb, 'CONNECTION ADMIN'],
   ['MySQL', mysqlMissing || !soak, startMysql, 'CONNECTION_ADMIN'],
+  ['MySQL with lower-case names', mysqlMissing || !soak, () => startMysql([lowerCase]), 'CONNECTION_ADMIN'],
+  [
+    'MariaDB with lower-case names',
+    mariadbMissing || !soak,
+    () => startMariadb(['--skip-log-bin', lowerCase]),
+    'CONNECTION ADMIN',
+  ],
 ])
   describe.skipIf(isMissing)(name, { timeout: 180_000 }, () => {
     let server = {};
@@ -154,26 +162,29 @@ for (const [name, isMissing, start, kill] of [
       site.release();
     });
 
-    test.runIf(name === 'MySQL')('holds an account that writes through a mandatory role', async () => {
-      await sql(
-        "CREATE ROLE everyone; GRANT INSERT ON erp.* TO everyone; SET GLOBAL mandatory_roles = '`everyone`@`%`'",
-      );
-      onTestFinished(() => sql("SET GLOBAL mandatory_roles = ''; DROP ROLE everyone"));
-      const write = async () => {
-        const session = await connect('reader');
-        await session.query('SET ROLE ALL');
-        await session.query('INSERT INTO lot (id) VALUES (1)');
-      };
-      const site = siteOf();
-      // An account that cannot be held has the role too.
-      expect(site.hold()).toContain('unheld reader sharedRole');
-      site.release();
-      await sql('ALTER USER wild ACCOUNT LOCK');
-      expect(site.hold()).toContain('held reader');
-      await expect(write()).rejects.toThrow('denied');
-      site.release();
-      await write();
-    });
+    test.runIf(name.startsWith('MySQL'))(
+      'holds an account that writes through a mandatory role',
+      async () => {
+        await sql(
+          "CREATE ROLE everyone; GRANT INSERT ON erp.* TO everyone; SET GLOBAL mandatory_roles = '`everyone`@`%`'",
+        );
+        onTestFinished(() => sql("SET GLOBAL mandatory_roles = ''; DROP ROLE everyone"));
+        const write = async () => {
+          const session = await connect('reader');
+          await session.query('SET ROLE ALL');
+          await session.query('INSERT INTO lot (id) VALUES (1)');
+        };
+        const site = siteOf();
+        // An account that cannot be held has the role too.
+        expect(site.hold()).toContain('unheld reader sharedRole');
+        site.release();
+        await sql('ALTER USER wild ACCOUNT LOCK');
+        expect(site.hold()).toContain('held reader');
+        await expect(write()).rejects.toThrow('denied');
+        site.release();
+        await write();
+      },
+    );
 
     test('without the privileges, says what is not held', async () => {
       const site = siteOf('plain');

@@ -59,10 +59,16 @@ const isTrue = ([row]: Rows): boolean => row?.[0] === '1';
 
 const mysql: Reader = async (query, databases) => {
   const literal = (name: string): string => `_utf8mb4 x'${hex(name)}' COLLATE utf8mb4_bin`;
+  // With lower_case_table_names=1, MySQL 8's catalogue has explicit collations, which conflict with a literal's.
+  // A variable's collation is implicit. The writer hold passes the name in the same way.
+  const about = async (name: string, sql: (db: string) => string): Promise<Rows> => {
+    await query(`SET @db = ${literal(name)}`);
+    return query(sql('@db'));
+  };
   const unknown: BlindSpot[] = [];
   const grants: Rows[] = [];
   try {
-    for (const name of databases) grants.push(await query(mysqlAccounts(literal(name))));
+    for (const name of databases) grants.push(await about(name, mysqlAccounts));
   } catch (error) {
     if (!isPermissionDenied(error)) throw error;
     unknown.push({ kind: 'accounts', needs: 'SELECT ON mysql.*' });
@@ -79,7 +85,7 @@ const mysql: Reader = async (query, databases) => {
     if (!isPermissionDenied(error)) throw error;
     unknown.push({ kind: 'jobs', needs: 'EVENT' });
   }
-  const jobs = await readJobs(databases, (name) => query(mysqlJobs(literal(name))));
+  const jobs = await readJobs(databases, (name) => about(name, mysqlJobs));
   return { items: [...accountsIn(grants.flat()), ...sessionsIn(sessions), ...jobs], unknown };
 };
 

@@ -79,7 +79,7 @@ FROM (SELECT e.*, CASE cs WHEN 'gbk' THEN hex(CONVERT(s USING gbk)) WHEN 'latin1
   FROM (SELECT event_name, definer, character_set_client cs, coalesce(concat('EVERY ', interval_value, ' ', interval_field), concat('AT ', execute_at)) schedule,
     concat(${utf8("'SET character_set_client = '")}, character_set_client, ', collation_connection = ', collation_connection, ', sql_mode = ''', sql_mode,
       '''; ALTER DEFINER = ', ${id("left(definer, char_length(definer) - locate('@', reverse(definer)))")}, '@', quote(substring_index(definer, '@', -1)),
-      ' EVENT ', ${id('event_schema')}, '.', ${id('event_name')}, ' ') s
+      ' EVENT ', ${id(utf8('event_schema'))}, '.', ${id('event_name')}, ' ') s
     FROM information_schema.events WHERE event_schema = ${db} AND status = 'ENABLED') e) e`;
 
 export const postgresMaySignal = "(pg_has_role(r.oid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))";
