@@ -17,6 +17,7 @@ import {
 import { heading } from '@perennial/cli-kit/output/table';
 import type { SiteCounts, SiteProgress, UpgradeProgress, WaveProgress } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
+import { shownWaveState } from '@perennial/domain/upgrade/run/pending/rules';
 import { awaitedText, blockedSiteText, blockerLine, stallLines } from './blockers.ts';
 import { doneText } from './render.ts';
 
@@ -41,7 +42,10 @@ const waveLine = ({ number, name, state, sites, dueAt }: WaveProgress): string =
   oneLine(
     joined(
       ' · ',
-      labelled(`${number} ${name}`, `${named('waveState', state)}, ${countsOf(sites)}`),
+      labelled(
+        `${number} ${name}`,
+        `${named('waveState', shownWaveState({ state, sites }))}, ${countsOf(sites)}`,
+      ),
       dueText(dueAt),
     ),
   );

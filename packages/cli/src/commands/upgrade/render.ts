@@ -25,6 +25,7 @@ import type {
   WriterHold,
 } from '@perennial/client/client';
 import { oneLine, withoutControls } from '@perennial/domain/text/rules';
+import { shownWaveState } from '@perennial/domain/upgrade/run/pending/rules';
 import { isRollingBack, siteLabel } from '@perennial/domain/upgrade/site/rules';
 import { holdText } from '@perennial/domain/upgrade/writer-hold/text';
 import { manualStepMessages } from '@perennial/messages/manual-step';
@@ -99,7 +100,7 @@ export const upgradeSheet = (run: UpgradeDetail, active: readonly SiteProgress[]
       run.waves.map(({ number, name, state, sites }) => ({
         wave: number,
         name,
-        state: named('waveState', state),
+        state: named('waveState', shownWaveState({ state, sites })),
         done: sites.done,
         pending: sites.open,
         rolledBack: sites['rolled-back'],

@@ -2,11 +2,13 @@
 
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { type BodyOf, request } from '@perennial/cli-kit/http/api';
+import { t } from '@perennial/cli-kit/language';
 import { causedBy, integer, time } from '@perennial/cli-kit/options/common';
 import { instant } from '@perennial/cli-kit/options/parse';
 import { withRequiredReason } from '@perennial/cli-kit/options/reason';
 import type { SiteUpgrade, Upgrade } from '@perennial/client/client';
 import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
+import { leavesNoPilot } from '@perennial/domain/upgrade/run/pending/rules';
 import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
 import { siteSheet, upgradeSheet } from './render.ts';
 
@@ -80,12 +82,24 @@ export const addUpgradeSteps: AddCommands = (upgrade, cli) => {
   reasoned('postpone')
     .requiredOption('--site <id>')
     .requiredOption('--until <date>')
-    .action((no, { site, until, ...body }) =>
-      ofSite('postpone', no, site, {
-        ...body,
-        until: until.startsWith('+') ? instant(until, cli.now()) : until.replace(' ', 'T'),
-      }),
-    );
+    .action(async (no, { site, until: typed, ...options }) => {
+      const until = typed.startsWith('+') ? instant(typed, cli.now()) : typed.replace(' ', 'T');
+      const reply = await request<SiteUpgrade>(
+        cli,
+        'intake',
+        'POST',
+        '/v1/upgrades/{no}/sites/{site}/postpone',
+        {
+          no,
+          site,
+          body: { ...options, until },
+        },
+      );
+      await cli.print(reply, siteSheet);
+      if (!reply.body.postponedTo) return;
+      const { body: run } = await cli.intake.get('/v1/upgrades/{no}', { no });
+      if (leavesNoPilot(run, reply.body)) cli.note(t('upgrade.noPilot', { no }));
+    });
 
   reasoned('extend-window')
     .requiredOption('--site <id>')

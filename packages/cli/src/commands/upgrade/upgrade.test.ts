@@ -74,7 +74,7 @@ test('start opens by a plan and begins it, under one key', async () => {
   const { out } = await perennial('start', 'plan.yaml');
   expect(sent()).toEqual(['POST /v1/upgrades', 'POST /v1/upgrades/U-1001/start']);
   expect(new Set(api.seen.map(({ headers }) => headers['idempotency-key'])).size).toBe(1);
-  expect(out).toMatch(/1 +canary +done +3/);
+  expect(out).toMatch(/1 +canary +pending +3 +1/);
 });
 
 test('an upgrade is opened under its entry in the change register', async () => {
@@ -103,6 +103,21 @@ test.each([
   expect((await perennial(...argv)).code).toBe(0);
   expect(sent()).toEqual([`POST ${path}`]);
   expect(bodyOf()).toEqual(body);
+});
+
+test('postponing the only pilot says that later waves go ahead', async () => {
+  const site = {
+    site: 'acme',
+    wave: 1,
+    state: 'waiting',
+    steps: [],
+    blockers: [],
+    postponedTo: '2026-01-12T20:00:00+08:00',
+  };
+  const waves = [1, 2].map((number) => ({ number, state: 'planned', sites: { open: 1, done: 0 } }));
+  api.reply({ body: site }, { body: { state: 'running', waves } });
+  const { code, err } = await perennial('postpone', 'U-1', '--site', 'acme', '--until', '2026-01-12');
+  expect([code, err]).toEqual([0, expect.stringMatching(/without a pilot.*upgrade pause U-1/)]);
 });
 
 test('show says what is waited for, also at its sites, and by which command it goes on', async () => {

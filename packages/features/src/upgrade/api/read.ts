@@ -70,8 +70,10 @@ export const readRoutes: Routes = (app, { store, urls }) => {
       const moved = await everyItem((next) =>
         store.siteUpgrades.list(c.var.scope, record.no, { ...next, isPostponed: true }),
       );
-      const postponed = moved.flatMap(({ site, siteName, state, postponedTo: startsAt }) =>
-        startsAt === undefined || (record.outcome && state === 'planned') ? [] : { site, siteName, startsAt },
+      const postponed = moved.flatMap(({ site, siteName, wave, state, postponedTo: startsAt }) =>
+        startsAt === undefined || (record.outcome && state === 'planned')
+          ? []
+          : { site, siteName, wave, startsAt },
       );
       return respond({
         ...upgradeView(record, urls),

@@ -139,7 +139,9 @@ export const upgradeSchema = model('Upgrade', {
 export const upgradeDetailSchema = model('UpgradeDetail', {
   ...upgradeSchema.shape,
   postponed: z
-    .array(z.object({ site: z.string(), siteName: z.string().optional(), startsAt: instant }))
+    .array(
+      z.object({ site: z.string(), siteName: z.string().optional(), wave: z.number(), startsAt: instant }),
+    )
     .optional(),
   warnings: upgradeWarningsSchema.optional(),
   entitlements: z.array(customerDrawSchema).optional(),

@@ -160,7 +160,7 @@ test('a site is postponed by its own time zone, and never into the notice period
   const earlier = await startOf(inDays(1));
   expect(earlier).toBeGreaterThanOrEqual(noticeUntil);
   expect(earlier).toBeLessThan(later);
-  expect((await say('ann', 'GET', `/${no}`)).json.postponed).toMatchObject([{ site: 'fleet-one' }]);
+  expect((await say('ann', 'GET', `/${no}`)).json.postponed).toMatchObject([{ site: 'fleet-one', wave: 1 }]);
   expect(await postpone(inDays(-300))).toMatchObject(refusal('until.range'));
   expect((await postpone('2026-02-30')).status).toBe(422);
 });

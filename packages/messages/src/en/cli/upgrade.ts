@@ -51,6 +51,8 @@ export const upgrade = {
   'upgrade.postponedTo': 'postponed to {time}',
   'upgrade.staging': 'staging',
   'upgrade.attempts': 'Attempts at {site}',
+  'upgrade.noPilot':
+    'Later waves do not wait for this site, so they will begin without a pilot. To hold them: perennial upgrade pause {no}',
   'upgrade.postponed': 'postponed',
   'upgrade.offlineFor': 'downtime {time}',
 } as const;

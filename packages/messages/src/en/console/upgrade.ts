@@ -92,6 +92,8 @@ export const upgrade = {
   'upgradeForm.notBefore': 'Earliest date',
   'upgradeForm.notBeforeHint':
     'The site takes its first window from this day on. Its customer is told the new time.',
+  'upgradeForm.noPilot':
+    'Later waves do not wait for this site, so they will begin without a pilot. To hold them, pause the upgrade first.',
   'upgradeForm.internalReason': 'Reason (internal)',
   'upgradeSite.postponedTo': 'Postponed to',
 } as const;

@@ -39,6 +39,7 @@ export const upgrade = {
   'waveState.running': 'Running',
   'waveState.stopped': 'Stopped',
   'waveState.soaking': 'Soaking',
+  'waveState.pending': 'Sites pending',
   'waveState.done': 'Completed',
   'waveState.rolled-back': 'Rolled back',
 

@@ -52,6 +52,8 @@ export const upgrade = {
   'upgrade.postponedTo': '已改期至 {time}',
   'upgrade.staging': '预演站点',
   'upgrade.attempts': '{site} 的历次执行',
+  'upgrade.noPilot':
+    '后续批次不会等待该站点，将在未经试点的情况下开始。如需等待，请暂停：perennial upgrade pause {no}',
   'upgrade.postponed': '已改期',
   'upgrade.offlineFor': '停机 {time}',
 } satisfies Translation<typeof en>;

@@ -93,6 +93,7 @@ export const upgrade = {
   'siteCommand.postpone': '改期',
   'upgradeForm.notBefore': '最早日期',
   'upgradeForm.notBeforeHint': '站点将在该日起的第一个维护窗口升级，新时间会通知客户。',
+  'upgradeForm.noPilot': '后续批次不会等待该站点，将在未经试点的情况下开始。如需等待，请先暂停升级。',
   'upgradeForm.internalReason': '原因（仅内部可见）',
   'upgradeSite.postponedTo': '已改期至',
 } satisfies Translation<typeof en>;

@@ -61,8 +61,12 @@ const siteRetry = (t: Translate, mayHaveRun: boolean): Form => ({
   bodyOf: (values) => ({ ...given(values, 'note'), ...(values.runAgain ? { runAgain: true } : {}) }),
 });
 
-/** `mayHaveRun`: a retry could repeat a step that has taken effect. */
-export const siteForms = (t: Translate, mayHaveRun = false): Record<SiteAction, Form> => ({
+/** `mayHaveRun`: a retry could repeat a step that has taken effect. `isLastPilot`: later waves would begin without one. */
+export const siteForms = (
+  t: Translate,
+  mayHaveRun = false,
+  isLastPilot = false,
+): Record<SiteAction, Form> => ({
   'keep': reasoned(t),
   'release-writers': reasoned(t),
   'skip': reasoned(t),
@@ -74,7 +78,7 @@ export const siteForms = (t: Translate, mayHaveRun = false): Record<SiteAction, 
         kind: 'date',
         name: 'until',
         label: t('upgradeForm.notBefore'),
-        hint: t('upgradeForm.notBeforeHint'),
+        hint: `${t('upgradeForm.notBeforeHint')}${isLastPilot ? ` ${t('upgradeForm.noPilot')}` : ''}`,
       },
       { kind: 'line', name: 'reason', label: t('upgradeForm.internalReason'), optional: true },
     ],

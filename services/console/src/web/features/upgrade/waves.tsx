@@ -1,6 +1,7 @@
 /** The waves side by side, starting with the rehearsal. */
 
 import { Badge, Group, ScrollArea, Stack, Text, Title } from '@mantine/core';
+import { shownWaveState } from '@perennial/domain/upgrade/run/pending/rules';
 import { useQuery } from '@tanstack/react-query';
 import { useExplain } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
@@ -24,6 +25,7 @@ const Column = ({ no, number, wave }: { no: string; number: number; wave?: Wave 
   const { data, error, refetch } = useQuery(waveQuery(no, number));
   const explain = useExplain(useTitles(no));
   const dueAt = dueOfWave(wave?.clock);
+  const state = wave && shownWaveState(wave);
   const title = number === 0 ? t('upgradePhase.rehearsal') : t('wave.title', { n: number });
   return (
     <Stack component="section" w={232} miw={232} gap="xs" aria-label={title}>
@@ -31,9 +33,14 @@ const Column = ({ no, number, wave }: { no: string; number: number; wave?: Wave 
         <Title order={2} size="h5">
           {title}
         </Title>
-        {wave ? (
-          <Badge size="sm" variant="light" color={flowColors[wave.state]} tt="none">
-            {t(`waveState.${wave.state}`)}
+        {state ? (
+          <Badge
+            size="sm"
+            variant="light"
+            color={flowColors[state === 'pending' ? 'waiting' : state]}
+            tt="none"
+          >
+            {t(`waveState.${state}`)}
           </Badge>
         ) : null}
       </Group>
