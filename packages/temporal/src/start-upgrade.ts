@@ -28,7 +28,7 @@ export const startUpgrade = async (
 ): Promise<void> => {
   const { no, tenant, customer, phase, title, author, release } = record;
   const t = translator(display);
-  const summary = summaryLine(no, customer ?? t('多个客户', 'fleet'), title);
+  const summary = summaryLine(no, record.customerName ?? customer ?? t('多个客户', 'fleet'), title);
   const details = [
     markdownText(`${t('升级至', 'Upgrade to')} ${release.product} ${release.version}`),
     ...runLinks(t, link, page),

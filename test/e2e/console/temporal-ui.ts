@@ -15,6 +15,7 @@ const forceContinueAsNew = async ({ aside }: World, workflowId: string): Promise
 export const readAsProjectManager = async (world: World, no: string): Promise<void> => {
   const { visits, aside, scope } = world;
   await forceContinueAsNew(world, `upgrade/${scope.tenant}/${no}`);
+  const customer = await aside.store.registers.get(scope, 'customers', 'acme');
   await visits.become('project-manager');
   const console = await visits.open(`/upgrades/${no}`);
   const link = await console.getByRole('link', { name: 'View in Temporal UI' }).getAttribute('href');
@@ -26,7 +27,7 @@ export const readAsProjectManager = async (world: World, no: string): Promise<vo
   await eventually(async () => {
     const text = await temporalUiText(page);
     // As the summary, and as the heading of the current details.
-    expect(text.split(`${no} · acme · `)).toHaveLength(3);
+    expect(text.split(`${no} · ${customer?.name} · `)).toHaveLength(3);
     expect(text).toMatch(
       /升级至.*停机站点：无.*须由质量负责人.*客户负责人签署：截止.*下一步.*状态：进行中.*阶段：审批，开始于 [\d :-]+ \(UTC\+08:00\)/s,
     );

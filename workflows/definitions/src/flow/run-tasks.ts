@@ -17,12 +17,13 @@ export const dueTimeOf = (clock: PhaseClock | undefined): number | undefined =>
 /** The missing signers of each approval, by its number. */
 export type Signers = Record<string, MissingSigners>;
 
-/** Returns a row for each task. `blockers` are the texts of the run's blockers. */
+/** Returns a row for each task. `blockers` are the texts of the run's blockers, and `blockersClock` times them. */
 export const runTasks = (
   w: DetailsWriter,
   run: Run,
   blockers: readonly string[],
   signers: Signers = {},
+  { blockersClock }: { blockersClock: PhaseClock | undefined } = { blockersClock: run.phases.at(-1) },
 ): Row[] => {
   const { t, task } = w;
   const isPaused = run.pausedAt !== undefined;
@@ -39,7 +40,11 @@ export const runTasks = (
       run.state === 'ready' && t('尚未启动', 'not started'),
     ),
     task(t('须由工程师恢复', 'An engineer must resume it'), isPaused && t('已暂停', 'paused')),
-    task(t('须由工程师处理', 'An engineer must act'), w.sentences([...new Set(blockers)]), dueAt),
+    task(
+      t('须由工程师处理', 'An engineer must act'),
+      w.sentences([...new Set(blockers)]),
+      isPaused ? undefined : dueTimeOf(blockersClock),
+    ),
     ...pending.map(signing),
   ];
 };

@@ -2,6 +2,8 @@
 
 import type { Display } from '@perennial/domain/flow/display/rules';
 import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
+import type { PhaseClock } from '@perennial/domain/flow/rules';
+import { shownWaveState } from '@perennial/domain/upgrade/run/pending/rules';
 import { upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
 import type { PostponedSite, UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
 import { workflowDisplay } from '../flow/describe.ts';
@@ -11,6 +13,7 @@ import { blockedRows, offlineAmong, offlineRows, taskRows } from '../site-upgrad
 import { siteCountsText } from '../wave/details.ts';
 import { blockedSitesOf, shownState } from './draft.ts';
 import type { WorkflowState } from './state.ts';
+import { waveBlockerStep } from './waves.ts';
 
 const waves = (
   { t, time, name: nameOf, list, labelled, sentences }: DetailsWriter,
@@ -23,16 +26,16 @@ const waves = (
     return labelled(
       `${number} ${name}`,
       list([
-        isCutShort ? nameOf('runState', outcome) : nameOf('waveState', state),
+        isCutShort ? nameOf('runState', outcome) : nameOf('waveState', shownWaveState({ state, sites })),
         `${sites.done}/${sites.total}`,
         due && `${t('截止', 'due')} ${time(due.dueAt)}`,
       ]),
     );
   };
-  const done = all.filter(({ state, postponed }) => state === 'done' && !postponed?.length).length;
+  const done = all.filter((wave) => shownWaveState(wave) === 'done').length;
   return sentences([
     t(`已完成 ${done}/${all.length}`, `${done} of ${all.length} done`),
-    ...all.filter(({ state }) => state !== 'done' && state !== 'planned').map(waveText),
+    ...all.filter((wave) => shownWaveState(wave) !== 'done' && wave.state !== 'planned').map(waveText),
   ]);
 };
 
@@ -50,12 +53,37 @@ const rollback = ({ t, labelled, sentences }: DetailsWriter, record: UpgradeReco
   ]);
 };
 
-const blockerTexts = (w: DetailsWriter, { blockers }: UpgradeRecord): string[] =>
-  blockers.map(({ step, reason }) => {
-    const name = /^wave \d+$/.test(step)
-      ? w.t(`第 ${step.slice(5)} 批已停止`, step)
-      : w.name('upgradeStep', step);
-    return w.labelled(name, w.finding(reason, step === 'judgeRehearsal' ? '未通过' : undefined));
+const blockerTexts = (w: DetailsWriter, { record, stoppedBy = {} }: WorkflowState): string[] =>
+  record.blockers.map(({ step, reason }) => {
+    const wave = record.waves.find(({ number }) => waveBlockerStep(number) === step);
+    if (!wave)
+      return w.labelled(
+        w.name('upgradeStep', step),
+        w.finding(reason, step === 'judgeRehearsal' ? '未通过' : undefined),
+      );
+    const sites = stoppedBy[wave.number]?.join(w.t('、', ', '));
+    const name = w.t(`第 ${wave.number} 批已停止`, sites ? `${step} (${sites})` : step);
+    return w.labelled(name, w.finding(reason, sites && `${sites} 升级失败`));
+  });
+
+/** In the rollout, a wave is due by its own clock: the phase's also covers later waves and postponed sites. */
+const clockOf = ({ phase, phases, waves: all }: UpgradeRecord, wave?: number): PhaseClock | undefined =>
+  phase === 'rollout' && wave !== undefined
+    ? all.find(({ number }) => number === wave)?.clock
+    : phases.at(-1);
+
+/** The waves that have begun and have work left before any postponed site's turn. */
+const underWayTexts = ({ t }: DetailsWriter, { waves: all }: UpgradeRecord): string[] =>
+  all.flatMap(({ number, name, state, sites, postponed = [] }) => {
+    const count = sites.open - postponed.length;
+    if (state === 'stopped')
+      return t(`处理后继续第 ${number} 批 ${name}`, `wave ${number} ${name}, after the fix`);
+    return state === 'running' && count > 0
+      ? t(
+          `完成第 ${number} 批 ${name}（还有 ${count} 个站点）`,
+          `finish wave ${number} ${name} (sites left: ${count})`,
+        )
+      : [];
   });
 
 /** A wave that has begun reports its own sites. */
@@ -94,7 +122,7 @@ const nextText = (w: DetailsWriter, state: WorkflowState): string | undefined =>
     const following = upgradePhases[upgradePhases.indexOf(phase) + 1];
     if (record.staging === 'following')
       return w.list([t('升级预演站点', 'upgrade of the staging site'), postponed]);
-    if (postponed && phase !== 'approval') return postponed;
+    if (postponed && phase !== 'approval') return w.list([...underWayTexts(w, record), postponed]);
     return w.list([following && w.name('upgradePhase', following), postponed]);
   }
   const from = phase === 'notice' ? noticeUntil : all.find((wave) => wave.state === 'soaking')?.soakUntil;
@@ -115,13 +143,24 @@ export const currentDetails = (
   const w = detailsWriter(display);
   const { t } = w;
   const { record, offlineSites = {}, siteTasks = {} } = state;
-  const { no, customer, title, release, sites, outcome, noticeUntil, rehearsedMs } = record;
+  const {
+    no,
+    customer,
+    customerName = customer,
+    title,
+    release,
+    sites,
+    outcome,
+    noticeUntil,
+    rehearsedMs,
+  } = record;
   const blocked = blockedSitesOf(state);
   // Nobody works at the site of a rehearsal.
   const inProduction = blocked.filter((one) => !state.blockedSites?.[0]?.includes(one));
   const offline = offlineAmong(Object.values(offlineSites).flat(), inProduction);
+  const stopped = record.waves.find((wave) => wave.state === 'stopped');
   return w.render(
-    [no, customer ?? t('多个客户', 'fleet'), title],
+    [no, customerName ?? t('多个客户', 'fleet'), title],
     [
       ...w.overview({
         offline: offlineRows(w, offline),
@@ -132,9 +171,13 @@ export const currentDetails = (
         tasks: outcome
           ? undefined
           : [
-              ...blockedRows(w, blocked, dueTimeOf(record.phases.at(-1))),
+              ...Object.entries(state.blockedSites ?? {}).flatMap(([wave, some]) =>
+                blockedRows(w, some, dueTimeOf(clockOf(record, Number(wave)))),
+              ),
               ...taskRows(w, Object.values(siteTasks).flat(), display),
-              ...runTasks(w, record, blockerTexts(w, record), state.signers),
+              ...runTasks(w, record, blockerTexts(w, state), state.signers, {
+                blockersClock: clockOf(record, stopped?.number),
+              }),
             ],
         next: nextText(w, state),
       }),

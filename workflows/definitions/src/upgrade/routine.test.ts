@@ -1,5 +1,7 @@
 /** Postponed sites, manual steps, and the staging site that follows the rollout. */
 
+import { defaultDisplay, localTime } from '@perennial/domain/flow/display/rules';
+import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import { aManualPlan } from '@perennial/domain/upgrade/testing/a-manual-plan';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { aReport } from '@perennial/domain/upgrade/testing/a-report';
@@ -64,6 +66,44 @@ test.each([
   fleet.go();
   expect([fleet.record().outcome, fleet.siteOf('a').outcome]).toEqual(['closed', outcome]);
   expect(fleet.now()).toBeLessThan(at + 5 * day);
+});
+
+test('beside a postponed pilot, the first screen shows the other wave’s deadline, failed site and remaining work', () => {
+  const waves = [
+    { name: 'pilot', take: { count: 1 } },
+    { name: 'rest', take: { rest: true } },
+  ];
+  const fleet = playFleet({
+    plan: aPlan({ waves }),
+    sites: [{ id: 'a' }, { id: 'b' }],
+    at,
+    noticeMs: day,
+    script: (site) => (action, record) =>
+      site === 'b' && action.name === 'run schema' && record.attempt === 1
+        ? { verdict: 'failed' }
+        : undefined,
+  });
+  const row = (label: string) =>
+    currentDetails(fleet.state(), fleet.now(), defaultDisplay)
+      .split('\n')
+      .find((line) => line.startsWith(`- ${label}`));
+  fleet.say('start', {});
+  fleet.go(() => fleet.record().phase === 'notice');
+  fleet.enter('a', 1);
+  fleet.sayTo('a', 'postpone', { startsAt: nextWeek });
+  fleet.go();
+  const { dueAt } = dueOf(fleet.record().waves[1].clock);
+  expect(dueAt).toBeLessThan(nextWeek);
+  expect(row('须由工程师处理')).toContain(
+    `截止 ${localTime(defaultDisplay, dueAt)}，第 2 批已停止：b 升级失败`,
+  );
+  expect(row('批次')).toMatch(/已完成 0.*；1 pilot：有站点待升级/);
+  expect(row('下一步')).toMatch(/：处理后继续第 2 批 rest，a 已改期至/);
+  fleet.sayTo('b', 'retry', {});
+  fleet.go(() => fleet.record().waves[1].state === 'running');
+  expect(row('下一步')).toMatch(/：完成第 2 批 rest（还有 1 个站点），a 已改期至/);
+  const named = { ...fleet.state(), record: { ...fleet.record(), customer: 'c-1', customerName: '恒泰' } };
+  expect(currentDetails(named, 0, defaultDisplay)).toMatch(/^..U-1 · 恒泰 · /);
 });
 
 test('an offline site and the staging site cannot be postponed', () => {

@@ -57,6 +57,8 @@ export type WorkflowState = {
   blockedSites?: Record<number, BlockedSite[]>;
   offlineSites?: Record<number, OfflineSite[]>;
   siteTasks?: Record<number, SiteTask[]>;
+  /** By wave: the names of the sites that stopped it. */
+  stoppedBy?: Record<number, string[]>;
   /** The rollout's clock excludes the time until this start of a postponed site. */
   postponedTo?: number;
   /** By site: postponements from before its wave began. */

@@ -74,6 +74,7 @@ export const handleWaveReport = (draft: Draft, report: WaveStatusReport): void =
   noteBlockedSites(draft, report.number, report.blocked);
   state.offlineSites = { ...state.offlineSites, [report.number]: report.offline ?? [] };
   state.siteTasks = { ...state.siteTasks, [report.number]: report.tasks ?? [] };
+  if (report.stoppedBy) state.stoppedBy = { ...state.stoppedBy, [report.number]: report.stoppedBy };
   if (record.outcome !== undefined) return;
   notePostponed(draft, wave, report.postponed);
   stopRollback(draft, report);

@@ -1,6 +1,6 @@
 /** The wave's pure reducer: grants concurrency slots, and decides when the wave stops or completes. */
 import { noSites, type SiteCounts } from '@perennial/domain/upgrade/run/rules';
-import type { SiteOutcome } from '@perennial/domain/upgrade/site/rules';
+import { type SiteOutcome, siteLabel } from '@perennial/domain/upgrade/site/rules';
 import { english } from '@perennial/messages/plain';
 import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
 import type { SiteOrder } from '../site-upgrade/contract.ts';
@@ -118,7 +118,7 @@ const handleEvent = (state: WorkflowState, event: Exclude<ReducerEvent, FlushEve
         task,
         postponedTo,
         // Kept only while it is shown, because the state is carried over continue-as-new.
-        siteName: postponedTo === undefined ? undefined : siteName,
+        siteName: postponedTo === undefined && !hasFailed({ site, status }) ? undefined : siteName,
         kept,
         asked: state.count,
         ...(reason === undefined ? {} : { reason }),
@@ -197,6 +197,9 @@ const endPartialRollback = (state: WorkflowState): void => {
   allowFailed(state);
 };
 
+/** Names are only displayed, and never cause a report of their own. */
+const reportKey = (report: WaveStatusReport): string => JSON.stringify({ ...report, stoppedBy: undefined });
+
 const urgentReportKey = ({ state, blocked, kept, postponed }: WaveStatusReport): string =>
   JSON.stringify([state, blocked, kept, postponed]);
 
@@ -218,7 +221,7 @@ const statusReportOf = (state: WorkflowState): WaveStatusReport => {
     number: state.terms.number,
     state: now,
     sites: countsOf(state.members),
-    ...(now === 'stopped' ? { reason: why.slice(0, 300) } : {}),
+    ...(now === 'stopped' ? { reason: why.slice(0, 300), stoppedBy: failed.map(siteLabel) } : {}),
     ...(blocked.length > 0 && { blocked }),
     ...(offline.length > 0 && { offline }),
     ...(tasks.length > 0 && { tasks }),
@@ -249,7 +252,7 @@ export const apply = (before: WorkflowState, event: ReducerEvent, now: number): 
     state.isBack = true;
     allowFailed(state);
   }
-  if (JSON.stringify(told) !== JSON.stringify(before.record.told)) state.unshown = true;
+  if (reportKey(told) !== reportKey(before.record.told)) state.unshown = true;
   // State changes are reported immediately; counts are throttled.
   if (
     state.unshown &&

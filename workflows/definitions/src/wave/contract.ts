@@ -22,6 +22,8 @@ export type WaveStatusReport = {
   sites: SiteCounts;
   /** Why it has stopped. */
   reason?: string;
+  /** The names of the sites that stopped it. */
+  stoppedBy?: string[];
   blocked?: BlockedSite[];
   offline?: OfflineSite[];
   tasks?: SiteTask[];

@@ -10,6 +10,7 @@ export type UpgradeOpening = Metering & {
   tenant: string;
   /** Set if exactly one customer is affected. */
   customer?: string;
+  customerName?: string;
   no: string;
   plan: UpgradePlan;
   planHash: string;

@@ -63,6 +63,8 @@ export type UpgradeRecord = Metering & {
   tenant: string;
   /** Absent where sites of several customers take part. */
   customer?: string;
+  /** As it was at the opening, for Temporal UI. */
+  customerName?: string;
   /** `U-1001` */
   no: string;
   title: string;

@@ -64,6 +64,8 @@ export const openRoute: Routes = (app, deps) => {
       const { tenant, requestId } = scope;
       const no = known?.no ?? (await store.upgrades.nextNumber(tenant));
       const entry = change ?? (await store.changes.nextNumber(tenant));
+      const named =
+        customer === undefined ? undefined : await store.registers.get(scope, 'customers', customer);
       const opening = openUpgrade(
         {
           tenant,
@@ -75,6 +77,7 @@ export const openRoute: Routes = (app, deps) => {
           workflowId: upgradeWorkflowId(tenant, no),
           hours: await knownHours(store, scope, customer, receivedAt),
           ...(customer === undefined ? {} : { customer }),
+          ...(named && { customerName: named.name }),
           change: entry,
           ...metering,
         },
