@@ -1,6 +1,6 @@
 import type { AddCommands } from '@perennial/cli-kit/cli';
-import { bilingual } from '@perennial/cli-kit/language';
-import { formatTime, joined, paragraphs } from '@perennial/cli-kit/output/format';
+import { bilingual, t } from '@perennial/cli-kit/language';
+import { formatTime, joined, labelled, lines, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, heading, table } from '@perennial/cli-kit/output/table';
 import type { ChangeNotice } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
@@ -32,6 +32,11 @@ const noticeSheet = (notice: ChangeNotice): string =>
       escalated: formatTime(notice.escalatedAt),
       cancelled: formatTime(notice.calledOffAt),
     }),
+    lines(
+      ...(notice.slots ?? []).map(({ siteName, startsAt }) =>
+        oneLine(labelled(siteName, t('upgrade.postponedTo', { time: formatTime(startsAt) }))),
+      ),
+    ),
   );
 
 export const addChangeNotices: AddCommands = (program, cli) => {

@@ -4,6 +4,7 @@ import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
+import { withCurrentSlots } from '../queries/current-slots.ts';
 import { foundNotice, tag } from './find.ts';
 import { changeNoticeSchema } from './responses.ts';
 import { noticeView } from './view.ts';
@@ -32,7 +33,8 @@ export const readNoticeRoutes: Routes = (app, { store }) => {
         ...(customer === undefined ? {} : { customer }),
         ...(cursor === undefined ? {} : { cursor }),
       });
-      return respond({ items: items.map(noticeView), ...(nextCursor ? { nextCursor } : {}) });
+      const current = await Promise.all(items.map((one) => withCurrentSlots(store, c.var.scope, one)));
+      return respond({ items: current.map(noticeView), ...(nextCursor ? { nextCursor } : {}) });
     },
   });
   route(app, {
@@ -45,7 +47,8 @@ export const readNoticeRoutes: Routes = (app, { store }) => {
     response: changeNoticeSchema,
     handle: async (c, { respond }) => {
       const no = c.req.param('no');
-      return respond(noticeView(foundNotice(no, await store.changeNotices.get(c.var.scope, no))));
+      const notice = foundNotice(no, await store.changeNotices.get(c.var.scope, no));
+      return respond(noticeView(await withCurrentSlots(store, c.var.scope, notice)));
     },
   });
 };

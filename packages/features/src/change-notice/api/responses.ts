@@ -23,7 +23,7 @@ export const changeNoticeSchema = model('ChangeNotice', {
   slots: z
     .array(z.object({ siteName: z.string(), startsAt: instant }))
     .optional()
-    .describe('The sites that were postponed before the notice'),
+    .describe('The sites that are postponed, with their new starts'),
   sites: z.array(z.string()),
   rev: z.number(),
 });

@@ -3,6 +3,7 @@ import { noticeFacts } from '@perennial/compose/change-notice';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { linkMessages } from '@perennial/messages/personal-link';
 import { html } from 'hono/html';
+import { withCurrentSlots } from '../../change-notice/queries/current-slots.ts';
 import type { Holder } from '../../personal-link/holder.ts';
 import type { Visit } from '../../personal-link/route.ts';
 
@@ -19,7 +20,10 @@ export const noticePage = async (
     return c.redirect(path, 303);
   }
   const sites = await Promise.all(notice.sites.map((id) => store.registers.get(scope, 'sites', id)));
-  const named = { ...notice, sites: notice.sites.map((id, i) => sites[i]?.name ?? id) };
+  const named = {
+    ...(await withCurrentSlots(store, scope, notice)),
+    sites: notice.sites.map((id, i) => sites[i]?.name ?? id),
+  };
   const facts = noticeFacts({ notice: named, timeZone: sites[0]?.timeZone ?? defaultTimeZone }, locale);
   const rows = (['sites', 'impact', 'start'] as const).map(
     (key) => html`<dt>${t(`notice.${key}`)}</dt><dd class="written">${facts[key]}</dd>`,

@@ -1,4 +1,5 @@
 import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
+import { aSite } from '@perennial/domain/upgrade/testing/a-site';
 import { afterAll, expect, test } from 'vitest';
 import { storeFile } from '../../inbound/actions/store-file.ts';
 import { openInbox } from '../../inbound/api/testing/inbox.ts';
@@ -206,4 +207,40 @@ test('equal files keep the names that their senders gave them', async () => {
   const { sha256 } = files[0];
   const typed = await open({ attachments: [sha256], attachmentNames: { [sha256]: 'typed.txt' } });
   expect((await box.ticket(typed)).files).toMatchObject([{ name: 'typed.txt' }]);
+});
+
+test('a change notice shows a site’s current postponement, and none of another notice', async () => {
+  const subject = { type: 'upgrade', id: 'U-7' };
+  const { no } = await store.changeNotices.give(scopeOf('lead'), aNotice({ subject, sentAt: clock.now }));
+  const link = documentLinkOf(
+    signer(),
+    { tenant: 'north', customer: 'acme', kind: 'change-notice', no },
+    email,
+  );
+  const postponedTo = Date.parse('2026-03-09T20:00:00+08:00');
+  for (const [site, siteName] of [
+    ['acme-shanghai', 'Pudong'],
+    ['acme-other', 'Elsewhere'],
+  ]) {
+    const workflow = { id: `site-upgrade/north/U-7/${site}`, runId: 'r' };
+    const record = aSite({
+      tenant: 'north',
+      customer: 'acme',
+      upgrade: 'U-7',
+      site,
+      siteName,
+      postponedTo,
+      workflow,
+    });
+    await store.siteUpgrades.flush({
+      workflowId: workflow.id,
+      runId: 'r',
+      record,
+      events: [],
+      deliveries: [],
+    });
+  }
+  const page = await read(link);
+  expect(page).toMatch(/Pudong.*2026-03-09 20:00/);
+  expect(page).not.toContain('Elsewhere');
 });

@@ -83,7 +83,19 @@ export const Notices = () => {
         ],
         [t('common.customer'), ({ customer }) => nameOf('customers', customer)],
         [t('changeNotice.sent'), ({ sentAt }) => <Instant at={sentAt} />],
-        [t('changeNotice.start'), ({ earliestStart }) => <Instant at={earliestStart} />],
+        [
+          t('changeNotice.start'),
+          ({ earliestStart, slots = [] }) => (
+            <>
+              <Instant at={earliestStart} />
+              {slots.map(({ siteName, startsAt }) => (
+                <div key={`${siteName} ${startsAt}`}>
+                  {siteName} · {t('upgradeSite.postponedTo')} <Instant at={startsAt} />
+                </div>
+              ))}
+            </>
+          ),
+        ],
         [t('changeNotice.acknowledgement'), (notice) => <Acknowledgement notice={notice} />],
       ]}
     />
