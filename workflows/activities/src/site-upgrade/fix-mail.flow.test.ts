@@ -1,6 +1,8 @@
+import { aSite } from '@perennial/domain/upgrade/testing/a-site';
 import { openWorld } from '@perennial/features/testing/world';
 import { afterAll, expect, test } from 'vitest';
 import { fixMail } from './fix-mail.ts';
+import { siteRecords } from './record.ts';
 
 const world = await openWorld();
 afterAll(() => world.close());
@@ -107,4 +109,30 @@ test('each requester of merged tickets gets one mail in their language', async (
     { merged, customer: 'bohai', site: 'bohai-tianjin', requester: { email: 'bo@bohai.example' } },
   );
   expect(await end('a', 'done')).toMatch(/^\[T-2\] The fix is installed.*\n\[T-3\] 修复已在.*$/);
+});
+
+test.each([
+  ['blocked', [['author', expect.stringMatching(/Action is required.*no client/s)]]],
+  ['rollback-called', []],
+  ['rolled-back', []],
+])('who is mailed when a rehearsal is %s', async (kind, expected) => {
+  const author = {
+    ...ann,
+    id: 'author',
+    customer: undefined,
+    roles: ['lead'],
+    contacts: { email: 'author@north.example' },
+  };
+  await registers.put(lead, 'people', [author], undefined);
+  const sent = [];
+  const store = {
+    ...world.store,
+    upgrades: { get: async () => ({ author }), plan: async () => undefined },
+    siteUpgrades: { flush: async (written) => sent.push(...written.deliveries) },
+  };
+  await siteRecords({ store, now: Date.now, origin: () => ({}) }).projectSite({
+    record: aSite({ tenant: 'north', customer: 'acme', site: 'test', wave: 0 }),
+    events: [{ seq: 2, kind, at: 0, reason: 'no client', data: { step: 'pre-flight' } }],
+  });
+  expect(sent.map(({ recipient, payload }) => [recipient, payload.text])).toEqual(expected);
 });

@@ -99,10 +99,10 @@ const windowOf =
     return window ? { window } : {};
   };
 
-/** A rehearsal's rollback is expected, and so is the staging site's success afterwards. */
+/** A rehearsal's rollback is expected, and so is the staging site's success afterwards. The upgrade reports a rehearsal that ends in failure. */
 const isNewsForStaff = ({ kind, data }: SiteEvent, record: SiteUpgrade): boolean =>
   isRehearsal(record)
-    ? data.step === interruptedStep
+    ? kind === 'blocked' || data.step === interruptedStep
     : isNotifiedSiteEvent(kind) && (record.wave > 0 || kind !== 'done');
 
 /** Writes a site's read model, events and notifications. Retried through a store outage. */
