@@ -93,3 +93,14 @@ test.each([
     warns,
   );
 });
+
+test.each([
+  ['unheld', /^No other writer was held from /m, /Writer hold from/],
+  ['held', /^Writer hold from /m, /No other writer/],
+  ['gone', /^Writer hold from /m, /No other writer/],
+])('a mail says either when writers were held or that none was: %s', (state, said, unsaid) => {
+  const writerHolds = [{ from: 0, to: 60_000, writers: [{ kind: 'account', name: 'mes', state }] }];
+  const { text } = siteText({ kind: 'done', data: {} }, { ...done, writerHolds }, 'en');
+  expect(text).toMatch(said);
+  expect(text).not.toMatch(unsaid);
+});

@@ -1,3 +1,4 @@
+import { longestDowntimeMs } from '@perennial/domain/upgrade/report/attempts';
 import type { UpgradeReport } from '@perennial/domain/upgrade/report/report';
 import { defaultTimeZone, zoneName } from '@perennial/messages/format/zone';
 import type { Locale } from '@perennial/messages/translate';
@@ -18,6 +19,7 @@ export const upgradeDocument = (
   const fmt = upgradeFormatter(lang, nameOf);
   const { u, t, at } = fmt;
   const longest = reported
+    .map((one) => ({ site: one.site, downtimeMs: longestDowntimeMs(one) }))
     .filter(({ downtimeMs }) => downtimeMs > 0)
     .toSorted((a, b) => b.downtimeMs - a.downtimeMs)
     .slice(0, maxBars);

@@ -25,7 +25,7 @@ const sitesTable = (sites: readonly ReportedSite[], empty: string, fmt: UpgradeF
       { title: t('outcome'), share: 28 },
       { title: u('version') },
       { title: u('checks') },
-      { title: u('downtime'), align: 'end' },
+      { title: u('totalDowntime'), align: 'end' },
     ],
     rows: sites.map(
       ({ site, state, version, verdicts, downtimeMs, downSince, rollback, manual, wave, attempts = [] }) => [

@@ -71,6 +71,16 @@ const openOf = (
     : [{ id: action.name, verdict: 'inconclusive', ...asEvidence(msg('health.nothingMeasured')), tookMs: 0 }];
 };
 
+/** Some checks report only when they fail, so a retry that passes does not overwrite them. A failed undo stays on record. */
+const dropSuperseded = ({ state: { record } }: Draft, { stage, name }: Action): void => {
+  const isSuperseded = (step: StepRun): boolean =>
+    step.stage === stage &&
+    step.verdict !== 'passed' &&
+    !step.accepted &&
+    (stage !== 'rollback' || step.id === name);
+  record.steps = record.steps.filter((step) => !isSuperseded(step));
+};
+
 export const completeAction = (draft: Draft, action: Action): void => {
   const { state, now } = draft;
   const { record } = state;
@@ -163,6 +173,7 @@ export const handleResult = (draft: Draft, key: string, answer: SiteAnswer & Par
   noteData(draft, answer);
   noteWriters(draft, answer, current.since);
   const open = openOf(draft, action, answer.results);
+  if (open.length === 0) dropSuperseded(draft, action);
   if (open.length > 0) stop(draft, action, open, current);
   else if (action.does === 'copy') endCopy(draft, { at: current.since, caveats: [], ...answer.copy });
   else completeAction(draft, action);

@@ -93,3 +93,22 @@ test('a failed site that its parent restarts waits for the same choice', () => {
   game.run();
   expect(game.record().outcome).toBe('done');
 });
+
+test.each([
+  [
+    'a check that reports only failures',
+    { results: [{ id: 'site.prerequisites', verdict: 'failed', evidence: 'no client', tookMs: 1 }] },
+  ],
+  ['a lost answer', new Error('the agent is silent')],
+])('a retry that passes leaves no result of %s', (_, answer) => {
+  const game = play();
+  const passing = { results: [{ id: 'site.version', verdict: 'passed', evidence: '1.0', tookMs: 1 }] };
+  const script = ({ name }, { attempt }) =>
+    name === 'pre-flight' ? (attempt === 1 ? answer : passing) : undefined;
+  game.start(script, isBlocked(game));
+  const unpassed = () => game.record().steps.filter(({ verdict }) => verdict !== 'passed');
+  expect(unpassed()).toHaveLength(1);
+  game.say('retry', {});
+  game.run(script);
+  expect([game.record().outcome, unpassed()]).toEqual(['done', []]);
+});

@@ -1,7 +1,7 @@
 import { localizeFindings } from '@perennial/messages/findings';
 import { english } from '@perennial/messages/message';
 import { expect, test } from 'vitest';
-import { attemptsOf } from './attempts.ts';
+import { attemptsOf, longestDowntimeMs } from './attempts.ts';
 import { uncutReason } from './uncut.ts';
 
 const start = ['stage-entered', { stage: 'pre-flight' }];
@@ -38,4 +38,10 @@ test('a cause is translated, unless a person typed it', () => {
   const attempts = ['gate', undefined, 'person'].map((cause) => ({ cause, reason, downtimeMs: 0 }));
   const shown = localizeFindings({ attempts }, 'zh-CN').attempts;
   expect(shown.map((one) => one.reason === reason)).toEqual([false, false, true]);
+});
+
+test('the longest downtime is that of one attempt, not their sum', () => {
+  const attempts = [{ downtimeMs: 52_900 }, { downtimeMs: 27_200 }];
+  expect(longestDowntimeMs({ downtimeMs: 80_100, attempts })).toBe(52_900);
+  expect(longestDowntimeMs({ downtimeMs: 35_300 })).toBe(35_300);
 });

@@ -46,3 +46,7 @@ export const attemptsOf = (events: readonly PastEvent[]): Attempt[] => {
 /** Whether there is more to tell than the site's own row does. Accepts the stored and the HTTP form. */
 export const isEventful = (attempts: readonly { reason?: string }[]): boolean =>
   attempts.length > 1 || attempts.some(({ reason }) => reason !== undefined);
+
+/** A site's own `downtimeMs` is the sum of its attempts. */
+export const longestDowntimeMs = (site: { downtimeMs: number; attempts?: readonly Attempt[] }): number =>
+  Math.max(0, ...(site.attempts ?? []).map(({ downtimeMs }) => downtimeMs)) || site.downtimeMs;

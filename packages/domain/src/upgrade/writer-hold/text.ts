@@ -16,11 +16,11 @@ export const holdText = <Instant>(
     const names = members.map(({ kind, name }) => (name === '*' ? t('all', { kind }) : t(kind, { name })));
     return t(group, { names: names.join(t('separator')) });
   });
+  const period = writers.some(({ state }) => state === 'held' || state === 'gone') ? 'period' : 'nobody';
   return {
     period:
-      to === undefined ? t('since', { from: time(from) }) : t('period', { from: time(from), to: time(to) }),
+      to === undefined ? t('since', { from: time(from) }) : t(period, { from: time(from), to: time(to) }),
     details: [
-      !groups.has('held') && to !== undefined && t('nobody'),
       ...lists,
       isCut && t('cut'),
       releasedBy && t('releasedBy', { name: releasedBy }),

@@ -9,7 +9,7 @@ export const writerHold = {
   'command': 'command {name}',
   'session': 'session {name}',
   'all': '{kind, select, job {scheduled jobs} other {accounts}}',
-  'nobody': 'Nobody was held.',
+  'nobody': 'No other writer was held from {from} to {to}',
   'held': 'Held: {names}. Resend their messages of this period, and run the jobs that were missed.',
   'unheld': 'Not held: {names}',
   'ended': 'Ended: {names}',

@@ -12,7 +12,7 @@ export const writerHold = {
   'command': '命令 {name}',
   'session': '会话 {name}',
   'all': '{kind, select, job {定时任务} other {账号}}',
-  'nobody': '没有写入方被暂停。',
+  'nobody': '{from} 至 {to} 期间，没有其他写入方被暂停',
   'held': '已暂停：{names}。请重发此期间的消息，并补跑错过的任务。',
   'unheld': '未暂停：{names}',
   'ended': '已断开：{names}',
