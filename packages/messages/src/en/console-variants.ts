@@ -34,7 +34,7 @@ export const consoleVariants = {
   'product.noCommands':
     'Product {product} has no product file with commands. Add them under the site’s “Connect ERP”, or add recipe and checks to the plan.',
   'upgradeSetup.stagingBehind':
-    'The staging site still has {version}. Open {no}, and retry its site {site} first.',
+    'The staging site still has {version}. Open {no}, and retry its site {site} first. If the release also installs over {version}, enter >={version} as "Versions that it installs over" instead.',
   'upgradeSetup.stagingAhead':
     'The staging site has {version} already, so it cannot rehearse this. Open {no}, and roll back its site {site} first.',
   'product.notFound': 'Product {id} has no product file. Add one under the site’s “Connect ERP”.',

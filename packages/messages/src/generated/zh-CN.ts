@@ -346,7 +346,7 @@ export const moduleErrors = {
   "upgradeSetup.underWay": "已在升级 {no} 中，请继续或中止该升级",
   "upgradeSetup.excludedBefore": "{no} 的方案排除了该站点；如需升级，请指定该站点",
   "upgradeSetup.noStaging": "{product} 还没有可用于演练的环境，请先接入测试系统。",
-  "upgradeSetup.stagingBehind": "测试系统仍是 {version}，请先升级：perennial upgrade retry {no} --site {site}",
+  "upgradeSetup.stagingBehind": "测试系统仍是 {version}。若新版本可从 {version} 直接升级，请给 perennial upgrade new 加上 --from \">={version}\"；否则请先升级测试系统：perennial upgrade retry {no} --site {site}",
   "upgradeSetup.stagingAhead": "测试系统已是 {version}，无法演练。请先回退：perennial upgrade rollback {no} --site {site}",
   "upgradeSetup.stagingBusy": "{no} 升级完各站点后，测试系统才会升到 {version}，请届时再试。",
   "upgradeSetup.allUpgraded": "没有需要升级到 {id} 的生产站点：各站点已是该版本，或未登记该产品。",

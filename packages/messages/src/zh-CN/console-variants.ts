@@ -31,7 +31,8 @@ export const consoleVariants = {
   'migration.approvalRequested': '已发起审批 {no}（{seats}）。签署后请原样再次提交。',
   'product.noCommands':
     '产品 {product} 还没有定义升级命令。请在站点的“接入 ERP”页面定义，或在方案中填写 recipe 和 checks。',
-  'upgradeSetup.stagingBehind': '测试系统仍是 {version}。请先打开 {no}，重试站点 {site}。',
+  'upgradeSetup.stagingBehind':
+    '测试系统仍是 {version}。若新版本可从 {version} 直接升级，请将“可从哪些版本升级”改为 >={version}；否则请先打开 {no}，重试站点 {site}。',
   'upgradeSetup.stagingAhead': '测试系统已是 {version}，无法演练。请先打开 {no}，回退站点 {site}。',
   'product.notFound': '产品 {id} 还没有产品文件，请先在站点的“接入 ERP”页面定义产品和升级命令。',
   'proof.differs.remedy': '可通过全量比对列出这些行。',

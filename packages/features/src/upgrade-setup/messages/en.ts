@@ -7,7 +7,7 @@ export const errors = {
   'upgradeSetup.excludedBefore': 'The plan of {no} excluded it. Name the site to include it',
   'upgradeSetup.noStaging': 'There is nowhere to rehearse {product}. Connect a staging site first.',
   'upgradeSetup.stagingBehind':
-    'The staging site still has {version}. Run "perennial upgrade retry {no} --site {site}" first.',
+    'The staging site still has {version}. Run "perennial upgrade retry {no} --site {site}" first. If the release also installs over {version}, add --from ">={version}" to "perennial upgrade new" instead.',
   'upgradeSetup.stagingAhead':
     'The staging site has {version} already, so it cannot rehearse this. Run "perennial upgrade rollback {no} --site {site}" first.',
   'upgradeSetup.stagingBusy':

@@ -24,3 +24,11 @@ test('a staging site that is about to follow is waited for', () => {
     /U-1.*Wait/,
   );
 });
+
+test('a staging site that is behind can also rehearse a release with a wider range', () => {
+  const staging = { id: 'stg', inventory: { installed: [{ product: 'erp', version: '8.1' }] } };
+  const ended = [{ no: 'U-1', release: { version: '8.2' }, staging: 'stays' }];
+  expect(stagingRemedy({ product: 'erp', from: '8.2', version: '8.3' }, staging, ended).message).toContain(
+    '--from ">=8.1"',
+  );
+});
