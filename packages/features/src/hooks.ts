@@ -5,11 +5,17 @@ import type { RequirementSpec } from '@perennial/domain/requirement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Entry, Work } from '@perennial/feature-kit/record/entry';
 import type { Locale } from '@perennial/messages/translate';
+import type { ContractVersion } from '@perennial/store/contract/port';
 import type { UseCaseDeps } from './deps.ts';
 import type { Store } from './store.ts';
 
 /** `isAsSigned`: it takes effect on the signed day, on terms that are no worse. */
 export type RenewalCheck = { no: string; worse: Clause[]; hasOtherTerm: boolean; isAsSigned: boolean };
+
+/** `unsaved` has the terms of a version that is only previewed. */
+export type NextVersion = Pick<ContractVersion, 'id' | 'version' | 'effectiveFrom' | 'worse'> & {
+  unsaved?: ContractDraft;
+};
 
 type OpenOffer = {
   no: string;
@@ -43,6 +49,8 @@ export type Hooks = {
     draft: ContractDraft,
     effectiveFrom: number,
   ) => Promise<RenewalCheck | undefined>;
+  /** If a version corrects an unconfirmed amendment: its clauses that are worse than the terms before both. */
+  correctedClauses?: (store: Store, scope: Scope, next: NextVersion) => Promise<ContractVersion['worse']>;
   /** A module's proposal to renew a contract, while it can still be accepted. */
   openOffer?: (store: Store, scope: Scope, contract: string) => Promise<OpenOffer | undefined>;
   /** @throws DomainError `request.invalid` if a release affects records that do not exist. */

@@ -1,11 +1,11 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { worseClauses } from '@perennial/domain/concession/weakened';
-import type { ContractDraft } from '@perennial/domain/contract/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import type { ContractVersion } from '@perennial/store/contract/port';
 import { everyItem } from '@perennial/store/every-item';
 import { z } from 'zod';
+import type { NextVersion } from '../../hooks.ts';
 import type { Store } from '../../store.ts';
 import type { Paper } from '../records.ts';
 import { papersOf } from './papers.ts';
@@ -40,11 +40,6 @@ const stateOf = (
   const paper = papers.find(({ openedAt }) => openedAt > (objection?.at ?? 0));
   if (paper) return { state: 'acknowledged', paper: paper.no };
   return { state: objection ? 'objected' : 'unacknowledged' };
-};
-
-/** `unsaved` has the terms of a version that is only previewed. */
-type NextVersion = Pick<ContractVersion, 'id' | 'version' | 'effectiveFrom' | 'worse'> & {
-  unsaved?: ContractDraft;
 };
 
 /** Undefined unless `next` replaces the unconfirmed amendment before it from the same day, as after a typing error. */
@@ -106,18 +101,16 @@ export const acknowledgementsOf = async (
   return found;
 };
 
-/** The mail that the owner would get if this version were saved. Undefined if they would get none. */
-export const ownerMailOf = async (
+/** The clauses that would await the owner if this version were saved, in case it corrects the one before. */
+export const correctedClauses = async (
   store: Store,
   asker: Scope,
   next: NextVersion,
-): Promise<'request' | 'notice' | undefined> => {
-  if (!next.worse) return undefined;
+): Promise<Acknowledgement['clauses'] | undefined> => {
   const scope = vendorOf(asker);
   const [found, versions] = await Promise.all([
     acknowledgementsOf(store, scope, next.id),
     store.contracts.versions(scope, next.id),
   ]);
-  const clauses = (await correctionOf(store, scope, found.at(-1), versions.at(-1), next)) ?? next.worse;
-  return clauses.length > 0 ? 'request' : 'notice';
+  return correctionOf(store, scope, found.at(-1), versions.at(-1), next);
 };

@@ -19,6 +19,7 @@ import type { IntakeDeps } from '../../api-deps.ts';
 import { amendmentConcession, clausesToAcknowledge, feesOwed } from '../../concession/actions/amendment.ts';
 import type { Amendment } from '../../concession/actions/amendment-texts.ts';
 import { requestConcession } from '../../concession/actions/request.ts';
+import { hooks } from '../../registry/hooks.ts';
 import { newRun, untilWritten } from '../../sla/actions/new-run.ts';
 import { targetsOf } from '../../sla/actions/targets.ts';
 import type { Store } from '../../store.ts';
@@ -130,6 +131,19 @@ export const planContract = async (
         ? undefined
         : await clausesToAcknowledge(store, scope, proposal, old),
   };
+};
+
+/** The mail that the owner would get if the plan were applied. */
+export const ownerMailOf = async (
+  store: Store,
+  scope: Scope,
+  { contract: { id, version }, effectiveFrom, worse }: ContractPlan,
+  { draft }: CheckedContract,
+): Promise<'request' | 'notice' | undefined> => {
+  if (!worse) return undefined;
+  const next = { id, version, effectiveFrom, worse, unsaved: draft };
+  const corrected = await Promise.all(hooks.map((one) => one.correctedClauses?.(store, scope, next)));
+  return (corrected.find(Boolean) ?? worse).length > 0 ? 'request' : 'notice';
 };
 
 /** The recalculation of a contract's open tickets. Nothing can be open under a contract that was not there. */

@@ -14,10 +14,15 @@ import { route } from '@perennial/service-kit/route';
 import { startOf } from '@perennial/store/contract/effective';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
-import { ownerMailOf } from '../../amendment/queries/acknowledgements.ts';
 import type { Routes } from '../../api-deps.ts';
 import { impactView } from '../../run/api/index.ts';
-import { amendContract, type ContractPlan, paymentPath, planContract } from './amend-contract.ts';
+import {
+  amendContract,
+  type ContractPlan,
+  ownerMailOf,
+  paymentPath,
+  planContract,
+} from './amend-contract.ts';
 import { checkContractFile } from './check-contract.ts';
 import { contractResultSchema, contractSchema } from './responses.ts';
 
@@ -104,12 +109,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
           ...(!plan.isNew && { unchanged: true }),
           statement: plan.concession?.statement,
           feeByYearEnd: plan.feeByYearEnd,
-          ownerMail: await ownerMailOf(store, scope, {
-            ...plan.contract,
-            effectiveFrom: plan.effectiveFrom,
-            worse: plan.worse,
-            unsaved: checked.draft,
-          }),
+          ownerMail: await ownerMailOf(store, scope, plan, checked),
           ...(plan.mayRecordAgreed && { mayRecordAgreed: true }),
         });
       }
