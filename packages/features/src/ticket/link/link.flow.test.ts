@@ -4,6 +4,7 @@ import { afterAll, expect, test } from 'vitest';
 import { storeFile } from '../../inbound/actions/store-file.ts';
 import { openInbox } from '../../inbound/api/testing/inbox.ts';
 import { documentLinkOf } from '../../report/link/url.ts';
+import { filesOf } from '../queries/files.ts';
 import { ticketLinkOf, withTicketLink } from './url.ts';
 
 const master = Buffer.alloc(32, 7);
@@ -189,7 +190,11 @@ test('after a reply has opened a follow-up, the link leads there and does not re
   const press = await visit(linkOf(no));
   const { ticket: followUp } = await box.receive({ thread: no, text: 'The button is still grey' });
   expect(followUp).not.toBe(no);
-  expect((await press({ action: 'reopen' })).status).toBe(409);
+  const refused = await press({ action: 'reopen', files: new File(['photo'], 'photo.txt') });
+  expect([refused.status, await refused.text()]).toEqual([
+    409,
+    expect.stringMatching(/Nothing was sent.*files again/s),
+  ]);
   expect((await box.ticket(no)).state).toBe('closed');
   expect(await read(linkOf(no))).toMatch(/is continued in this ticket.*still grey.*Press F5/s);
 });
@@ -204,6 +209,8 @@ test('equal files keep the names that their senders gave them', async () => {
   const { files } = await box.ticket(no);
   expect(files).toMatchObject([{ name: 'bohai.txt' }]);
   expect(await read(linkOf(no, 'zhao@bohai.example'))).toContain('bohai.txt');
+  const { attachmentNames: _, ...older } = (await store.tickets.get(scopeOf('lead'), no)).record;
+  expect(await filesOf(store, scopeOf('lead'), older)).toMatchObject([{ name: 'bohai.txt' }]);
   const { sha256 } = files[0];
   const typed = await open({ attachments: [sha256], attachmentNames: { [sha256]: 'typed.txt' } });
   expect((await box.ticket(typed)).files).toMatchObject([{ name: 'typed.txt' }]);

@@ -72,6 +72,7 @@ ${files.map(({ sha256, name }) => html`<p><a href="${visit.path}?file=${sha256}"
 ${holder.no !== no && html`<p class="note">${t(holder.isFollowUp ? 'continued' : 'merged', { from: holder.no })}</p>`}
 ${result.done && html`<p role="status" class="note">${t(`done.${result.done}`)}</p>`}
 ${result.error && html`<p role="alert" class="fault">${t(`error.${result.error}`)}</p>`}
+${result.error && Boolean(result.draft?.files.length) && html`<p class="fault">${t('files.again')}</p>`}
 ${latest}${formOf(visit, holder, result)}
 ${earlier.length > 0 && html`<h2>${t('earlier')}</h2>${earlier}`}${isListed && links}`;
 };
