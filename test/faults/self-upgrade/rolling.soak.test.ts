@@ -110,7 +110,7 @@ test('under load, a build is rolled out and rolled back, and another replaces it
   };
   let key = '';
 
-  await runScenario({
+  const longLived = await runScenario({
     plans: { demoPlan, planFor },
     async start(settings) {
       Object.assign(env, settings);
@@ -142,7 +142,7 @@ test('under load, a build is rolled out and rolled back, and another replaces it
     },
   });
 
-  for (const workflowId of ['ticket/demo-vendor/T-1001', 'migration/demo-vendor/M-1001'])
+  for (const workflowId of [`ticket/demo-vendor/${longLived}`, 'migration/demo-vendor/M-1001'])
     expect(await buildOfRun(workflowId), workflowId).toBe('two');
   const pollers = await listWorkers({ connection, namespace });
   expect(

@@ -52,7 +52,8 @@ const checkTickets = async (uri: string, numbers: string[]): Promise<void> => {
     }, 30_000);
 };
 
-export const runScenario = async ({ plans, start, replace }: Scenario): Promise<void> => {
+/** Returns the number of the ticket that was open throughout. */
+export const runScenario = async ({ plans, start, replace }: Scenario): Promise<string> => {
   const closing: (() => Promise<unknown>)[] = [];
   let isLoading = true;
   onTestFinished(async () => {
@@ -125,4 +126,5 @@ export const runScenario = async ({ plans, start, replace }: Scenario): Promise<
     lost: 0,
     doubled: 0,
   });
+  return longLived.no;
 };
