@@ -53,8 +53,8 @@ export type ChangeNotice = GivenNotice & {
   acknowledged?: { at: number; by: string; note?: string };
   /** The account manager was told of the silence. */
   escalatedAt?: number;
-  /** What it is about will not be done. `letters`: once whoever was told of it was told of that. */
-  calledOff?: { at: number; letters?: number };
+  /** The change is cancelled. `sites`: only for these. `letters` is set once the recipients have been notified. */
+  calledOff?: { at: number; sites?: string[]; letters?: number };
   rev: number;
 };
 

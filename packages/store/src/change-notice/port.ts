@@ -23,8 +23,8 @@ export interface ChangeNoticeRepository {
     no: string,
     how: { at: number; note?: string },
   ): Promise<ChangeNotice | undefined>;
-  /** What the notice is about will not be done: whoever was told of it is told of that, and nobody waits for an answer. */
-  callOff(notice: ChangeNotice): Promise<void>;
+  /** Cancels the change, or with `sites` what is left of it. Its recipients are notified, and need not acknowledge it. */
+  callOff(notice: ChangeNotice, sites?: string[]): Promise<void>;
   /** The notice if a notification about it is due at `now`, whether or not it is leased. */
   due(tenant: string, no: string, now: number): Promise<ChangeNotice | undefined>;
   /** The letters and what they mean for the notice in one transaction; nothing where that was done before. */

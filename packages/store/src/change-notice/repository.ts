@@ -94,12 +94,16 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         await save(session, scope, notice, 'acknowledged', note);
         return notice;
       }),
-    callOff: (of) =>
+    callOff: (of, sites) =>
       transact(async (session) => {
         const row = await rows.changeNotices.findOne({ _id: noticeKey(of) }, { session });
         if (!row || row.notice.calledOff) return;
         const cause = { tenant: of.tenant, actor: systemActor, requestId: of.no };
-        const notice = { ...row.notice, calledOff: { at: now() }, rev: row.notice.rev + 1 };
+        const notice = {
+          ...row.notice,
+          calledOff: { at: now(), ...(sites && { sites }) },
+          rev: row.notice.rev + 1,
+        };
         await save(session, cause, notice, 'withdrawn');
       }),
     async due(tenant, no, at) {
@@ -118,7 +122,7 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         const done = {
           'told': { told: { at, letters: count } },
           'escalated': { escalatedAt: at },
-          'called-off': { calledOff: { at: of.calledOff?.at ?? at, letters: count } },
+          'called-off': { calledOff: { at, ...of.calledOff, letters: count } },
         }[what];
         const cause = { tenant: of.tenant, actor: systemActor, requestId: of.no };
         await save(session, cause, { ...row.notice, ...done, rev: of.rev + 1 }, what);

@@ -111,6 +111,17 @@ test('whoever was told of a change that is called off is told of that, and not a
   expect(await turn()).toEqual([]);
 });
 
+test('a change that is cancelled for one of two sites names only that site', async () => {
+  const sites = ['acme-shanghai', 'acme-suzhou'];
+  const given = await store.changeNotices.give(scope, aNotice({ sentAt: now, sites }));
+  await turn();
+  await store.changeNotices.callOff(given, ['acme-shanghai']);
+  expect(await turn()).toMatchObject([
+    { to: 'chen@acme.example', text: expect.stringContaining('站点：Shanghai\n') },
+  ]);
+  expect((await store.changeNotices.get(scope, given.no)).calledOff.sites).toEqual(['acme-shanghai']);
+});
+
 test('the owner gets the notice of a customer without contacts', async () => {
   const owners = ['bohai', 'acme'].map((customer) =>
     person(customer, { customer, roles: ['customer-owner'] }),

@@ -1,7 +1,8 @@
 import { listQuarantine } from '@perennial/connectors/database/quarantine/list';
 import { sheetsFinding, thresholdFindings } from '@perennial/domain/migration/quarantine/thresholds';
+import type { Rejection } from '@perennial/domain/migration/row/rules';
 import type { Finding } from '@perennial/domain/migration/run/rules';
-import { asEvidence, labelled, messageOf, msg, multiline } from '@perennial/messages/message';
+import { asEvidence, labelled, messageOf, msg, multiline, type Text } from '@perennial/messages/message';
 import { clipLines } from '../flow/capped.ts';
 import { accountsOf } from './counts-of.ts';
 import { tablePlanOf } from './open-table.ts';
@@ -9,6 +10,12 @@ import type { OpenTarget } from './run-context.ts';
 
 const maxSheets = 5;
 const rowsPerSheet = 3;
+
+/** A foreign key's own message has generated ids, which are in no sheet. */
+export const causeOf = (reason: Rejection): Text => {
+  if (reason.rule === 'target.23503') return msg('quarantine.sheetOrphan');
+  return reason.column ? labelled(reason.column, reason) : messageOf(reason);
+};
 
 /** The findings of a rehearsal that quarantined too many rows. For sheets, they name the first rows and their reasons. */
 export const quarantineFindings = async (open: OpenTarget): Promise<Finding[]> => {
@@ -23,7 +30,7 @@ export const quarantineFindings = async (open: OpenTarget): Promise<Finding[]> =
     const rows = await listQuarantine(target, { run, name, limit: rowsPerSheet });
     const lines = rows.flatMap(({ sheetRow: line, reasons: [reason] }) => {
       if (!reason) return [];
-      const cause = reason.column ? labelled(reason.column, reason) : messageOf(reason);
+      const cause = causeOf(reason);
       return line ? msg('quarantine.sheetRow', { sheet, line: `${line}`, cause }) : labelled(sheet, cause);
     });
     if (lines.length > 0)

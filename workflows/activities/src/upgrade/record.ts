@@ -1,6 +1,7 @@
 import { isNotifiedRunEvent, upgradeText } from '@perennial/compose/upgrade';
 import type { UpgradeRecordActivities } from '@perennial/definitions/upgrade/activities';
 import { joined } from '@perennial/domain/flow/parts/rules';
+import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { type NotifiedRun, runNotifications } from '../flow/notifications.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { draftUpgradeApproval } from './draft-approval.ts';
@@ -11,7 +12,17 @@ import { openWave } from './time-waves.ts';
 
 export type UpgradeRecordDeps = RecipientDeps & { origin: () => { workflowId: string; runId: string } };
 
-/** Cancels the notices of customers with no started site. Other customers see their sites' outcomes. */
+const hasNoOutcomeMail = (site: SiteUpgrade | undefined): boolean =>
+  site === undefined || site.stages.length === 0 || site.outcome === 'skipped';
+
+/** It has begun with its users online, and is about to be skipped or rolled back. */
+const isUndecided = (site: SiteUpgrade | undefined): boolean =>
+  !hasNoOutcomeMail(site) &&
+  site?.outcome === undefined &&
+  site?.downSince === undefined &&
+  !site?.downtimeMs;
+
+/** Cancels the notices for the sites that will not be upgraded. The other sites' outcomes have their own mails. */
 const cancelNotices = async (
   { store }: Pick<UpgradeDeps, 'store'>,
   of: { tenant: string; no: string },
@@ -19,8 +30,9 @@ const cancelNotices = async (
   const scope = scopeOf(of);
   for (const notice of await store.changeNotices.ofSubject(scope, { type: 'upgrade', id: of.no })) {
     const sites = await Promise.all(notice.sites.map((site) => store.siteUpgrades.get(scope, of.no, site)));
-    if (sites.every((site) => site === undefined || site.stages.length === 0))
-      await store.changeNotices.callOff(notice);
+    const cancelled = notice.sites.filter((_, i) => hasNoOutcomeMail(sites[i]));
+    if (cancelled.length > 0 && !sites.some(isUndecided))
+      await store.changeNotices.callOff(notice, cancelled.length < sites.length ? cancelled : undefined);
   }
 };
 

@@ -183,6 +183,20 @@ test('customers are notified of a cancellation unless their sites have begun', a
   }
 });
 
+test('a site that an abort skips after its pre-flight is cancelled too', async () => {
+  const { of, steps, become, records, record } = await opened();
+  await steps.planSites({ ...of, after: 0 });
+  await steps.giveNotice(of);
+  const stages = [{ stage: 'pre-flight', plannedMs: 1, startedAt: now, pausedMs: 0 }];
+  await become('fleet-one', { stages, state: 'skipped', outcome: 'skipped' });
+  await records.projectUpgrade({
+    record: { ...record, state: 'aborted', outcome: 'aborted', rev: record.rev + 1 },
+    events: [],
+  });
+  const [notice] = await store.changeNotices.ofSubject(scope, { type: 'upgrade', id: of.no });
+  expect(notice?.calledOff).toEqual({ at: expect.any(Number) });
+});
+
 test('the review reports sites that need manual recovery, but not rolled-back ones', async () => {
   const { of, steps, become } = await opened();
   await steps.planSites({ ...of, after: 0 });

@@ -19,13 +19,14 @@ const toContacts = async (
 ): Promise<Delivery[]> => {
   const { registers } = deps.store;
   const { tenant, no, customer } = notice;
+  const ids = notice.calledOff?.sites ?? notice.sites;
   const [row, ...sites] = await Promise.all([
     registers.get(scope, 'customers', customer),
-    ...notice.sites.map((id) => registers.get(scope, 'sites', id)),
+    ...ids.map((id) => registers.get(scope, 'sites', id)),
   ]);
   if (!row) return [];
   const timeZone = sites[0]?.timeZone ?? defaultTimeZone;
-  const named = { ...notice, sites: notice.sites.map((id, i) => sites[i]?.name ?? id) };
+  const named = { ...notice, sites: ids.map((id, i) => sites[i]?.name ?? id) };
   const facts = { notice: named, timeZone, url: `${deps.consoleUrl}/changes?tab=notices` };
   return notify({
     id: `notice/${tenant}/${no}/${what}`,

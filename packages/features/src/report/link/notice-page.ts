@@ -19,10 +19,11 @@ export const noticePage = async (
       await store.changeNotices.acknowledge(scope, no, { at: now(), note: t('notice.note', { name }) });
     return c.redirect(path, 303);
   }
-  const sites = await Promise.all(notice.sites.map((id) => store.registers.get(scope, 'sites', id)));
+  const ids = notice.calledOff?.sites ?? notice.sites;
+  const sites = await Promise.all(ids.map((id) => store.registers.get(scope, 'sites', id)));
   const named = {
     ...(await withCurrentSlots(store, scope, notice)),
-    sites: notice.sites.map((id, i) => sites[i]?.name ?? id),
+    sites: ids.map((id, i) => sites[i]?.name ?? id),
   };
   const facts = noticeFacts({ notice: named, timeZone: sites[0]?.timeZone ?? defaultTimeZone }, locale);
   const rows = (['sites', 'impact', 'start'] as const).map(

@@ -3,6 +3,7 @@ export const quarantine = {
     'The rehearsal quarantined {quarantined} of {read} rows ({percent} %); the plan allows {max} %.',
   'quarantine.overall.remedy':
     'See why with `perennial migrate quarantine list`, then correct the mapping or raise quarantine.maxPercent with `perennial migrate edit-plan`.',
+  'quarantine.sheetOrphan': 'It refers to a code that is missing from the other sheet.',
   'quarantine.sheetRow': '{sheet}, row {line} cannot be loaded: {cause}',
   'quarantine.sheets':
     'The rehearsal could not load {quarantined} of the {read} rows of the sheets, which is more than the plan allows.',

@@ -21,7 +21,7 @@ export const coverage = {
   'coverage.uncovered.jobs': '以下定时任务无法自动暂停：{names}。',
   'coverage.held.jobs': '升级期间暂停以下定时任务：{names}。',
   'coverage.ownObjects': '客户自建的数据库对象（升级后必须保留）：{names}。',
-  'coverage.noPeers': '尚无同版本的其他站点可供对照，无法区分哪些数据库对象是客户自建的。',
+  'coverage.noPeers': '尚未勘查过同版本的其他站点，没有对照，无法区分哪些数据库对象是客户自建的。',
   'coverage.missing':
     '站点声明纳入以下数据库，但所用账号看不到它们，或它们属于其他站点：{names}。请核对名称或授予权限。',
   'coverage.hidden': '可能还有未发现的{kinds}：账号缺少 {detail} 权限。',
