@@ -41,6 +41,9 @@ const compress = async (folder: string): Promise<void> => {
 /** By default almost every shared component gets a file of its own, and a ticket's page would load a hundred. */
 const groups: Rolldown.CodeSplittingGroup[] = [
   { name: 'home', tags: ['$initial'], priority: 1 },
+  // The first page needs one language's labels, and must not wait for the shared chunk.
+  { name: 'labels-en', test: /messages[\\/]src[\\/]en[\\/]labels/ },
+  { name: 'labels-zh', test: /messages[\\/]src[\\/]zh-CN[\\/]labels/ },
   { name: 'shared', minShareCount: 10 },
 ];
 
