@@ -77,7 +77,8 @@ const checkPlan = async (plan, before, after, addresses) => {
 
 /** Returns the ticket's state afterwards. */
 const play = async (path, { who, which, isBlind }) => {
-  clock.now += 60_000;
+  // The test's keys last a day, which the soak run must not pass.
+  clock.now += 10_000;
   const caller = callers[who];
   const before = (await caller.get(path)).json;
   const offered = steps.filter((one) => isOffered(before.offer, one));
