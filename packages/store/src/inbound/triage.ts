@@ -9,7 +9,7 @@ import type { StoreContext } from '../core/context.ts';
 import { pageOf, pairCursor } from '../core/cursor.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import type { InboundRepository } from './port.ts';
-import { expiry, leaseMs, rowId } from './row.ts';
+import { expiry, leaseMs, rowId, senderKeyOf } from './row.ts';
 
 type TriageInbox = Pick<
   InboundRepository,
@@ -123,13 +123,11 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
         return messages;
       }),
     async requeueUnknown(message) {
-      const row = await rows.inbound.findOne({ _id: rowId(message) });
-      if (!row) return;
       // A message that paged somebody stays with them.
       await rows.inbound.updateMany(
         {
-          'tenant': row.tenant,
-          'senderKey': row.senderKey,
+          'tenant': message.tenant,
+          'senderKey': senderKeyOf(message),
           'state': 'triage',
           'message.triage.reason': 'unknownSender',
           'message.pagedAt': { $exists: false },

@@ -1,3 +1,4 @@
+import { parentMissing } from '@perennial/connectors/database/load/late-rows';
 import { listQuarantine } from '@perennial/connectors/database/quarantine/list';
 import { sheetsFinding, thresholdFindings } from '@perennial/domain/migration/quarantine/thresholds';
 import type { Rejection } from '@perennial/domain/migration/row/rules';
@@ -13,7 +14,7 @@ const rowsPerSheet = 3;
 
 /** A foreign key's own message has generated ids, which are in no sheet. */
 export const causeOf = (reason: Rejection): Text => {
-  if (reason.rule === 'target.23503') return msg('quarantine.sheetOrphan');
+  if (reason.rule === parentMissing) return msg('quarantine.sheetOrphan');
   return reason.column ? labelled(reason.column, reason) : messageOf(reason);
 };
 
