@@ -18,6 +18,7 @@ import { fieldErrorSchema, route } from '@perennial/service-kit/route';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
+import { fileNamesOf } from '../ticket/queries/files.ts';
 import { importSheet } from './actions/import-sheet.ts';
 import { importTickets } from './actions/import-tickets.ts';
 import { withdrawImport } from './actions/withdraw.ts';
@@ -155,7 +156,11 @@ export const routes: Routes = (app, deps) => {
       const { scope } = c.var;
       const { items, ...more } = await store.ticketImports.exportPage(scope, readQuery());
       await store.exports.note(scope, { what: 'tickets', format: 'json', rows: items.length });
-      return respond({ items: items.map(exchangeTicketOf), ...more });
+      const tickets = items.map(async ({ record, ...exported }) => {
+        const attachmentNames = await fileNamesOf(store, scope, record);
+        return exchangeTicketOf({ ...exported, record: { ...record, attachmentNames } });
+      });
+      return respond({ items: await Promise.all(tickets), ...more });
     },
   });
   route(app, {

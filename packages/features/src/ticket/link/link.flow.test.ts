@@ -1,10 +1,10 @@
 import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { aSite } from '@perennial/domain/upgrade/testing/a-site';
+import { withClient } from '@perennial/store/core/bulk-client';
 import { afterAll, expect, test } from 'vitest';
 import { storeFile } from '../../inbound/actions/store-file.ts';
 import { openInbox } from '../../inbound/api/testing/inbox.ts';
 import { documentLinkOf } from '../../report/link/url.ts';
-import { filesOf } from '../queries/files.ts';
 import { ticketLinkOf, withTicketLink } from './url.ts';
 
 const master = Buffer.alloc(32, 7);
@@ -209,8 +209,17 @@ test('equal files keep the names that their senders gave them', async () => {
   const { files } = await box.ticket(no);
   expect(files).toMatchObject([{ name: 'bohai.txt' }]);
   expect(await read(linkOf(no, 'zhao@bohai.example'))).toContain('bohai.txt');
-  const { attachmentNames: _, ...older } = (await store.tickets.get(scopeOf('lead'), no)).record;
-  expect(await filesOf(store, scopeOf('lead'), older)).toMatchObject([{ name: 'bohai.txt' }]);
+  // Earlier releases stored no names with the ticket.
+  const { modifiedCount } = await withClient(box.world.uri, (client) =>
+    client
+      .db()
+      .collection('tickets')
+      .updateOne({ 'record.no': no }, { $unset: { 'record.attachmentNames': '' } }),
+  );
+  expect(modifiedCount).toBe(1);
+  expect((await box.ticket(no)).files).toMatchObject([{ name: 'bohai.txt' }]);
+  const { items } = (await box.world.as('lead', 'GET', '/v1/ticket-export')).json;
+  expect(items.find(({ id }) => id === no).attachments).toMatchObject([{ name: 'bohai.txt' }]);
   const { sha256 } = files[0];
   const typed = await open({ attachments: [sha256], attachmentNames: { [sha256]: 'typed.txt' } });
   expect((await box.ticket(typed)).files).toMatchObject([{ name: 'typed.txt' }]);
