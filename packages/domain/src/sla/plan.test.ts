@@ -125,3 +125,17 @@ test.each([
   const plan = planClock(request({ startedAt: at(start), target: { workingDays, endOfDay: false } }));
   expect(plan).toMatchObject({ dueAt: at(due), targetMs: workingDays * 9 * hour });
 });
+
+test('a clock does not run between two pauses that touch, even at its deadline', () => {
+  const [closing, due] = [at('2026-01-05T18:00:00'), at('2026-01-06T02:00:00')];
+  const dueAfter = (resumedAt: number) =>
+    planClock(
+      request({
+        startedAt: at('2026-01-05T02:00:00'),
+        target: { workingDays: 1, endOfDay: false },
+        pauses: [{ from: closing, to: resumedAt }, { from: due }],
+      }),
+    ).dueAt;
+  expect(dueAfter(due)).toBeNull();
+  expect(dueAfter(due - 1)).toBe(due);
+});

@@ -40,6 +40,14 @@ const pauseSpansOf = ({ policy, stop, start }: OracleClock, { rests }: Facts): P
           (stop === undefined || r.from < stop),
       );
 
+/** When the clock last ran, if it is paused now. A pause that begins as another ends continues it. */
+const pausedSince = (rests: PauseSpan[]): number => {
+  let since = Number.POSITIVE_INFINITY;
+  for (const { from, to = since } of rests.toSorted((a, b) => b.from - a.from))
+    if (to >= since) since = Math.min(since, from);
+  return since;
+};
+
 const aimOf = (clock: OracleClock, facts: Facts): { dueAt: number | null; targetMs: number } => {
   const { policy, start } = clock;
   const listed = listedOf(policy.hours);
@@ -48,7 +56,7 @@ const aimOf = (clock: OracleClock, facts: Facts): { dueAt: number | null; target
     return { targetMs: policy.target.ms, dueAt: reach(listed, start, policy.target.ms, rests) };
   const planned = afterDays(listed, start, policy.target.workingDays, policy.target.endOfDay);
   const targetMs = measure(listed, start, planned, []);
-  if (rests.some((r) => r.to === undefined && r.from < planned)) return { targetMs, dueAt: null };
+  if (pausedSince(rests) < planned) return { targetMs, dueAt: null };
   const lost = targetMs - measure(listed, start, planned, rests);
   return { targetMs, dueAt: lost === 0 ? planned : reach(listed, start, targetMs, rests) };
 };
