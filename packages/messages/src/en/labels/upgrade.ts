@@ -40,6 +40,7 @@ export const upgrade = {
   'waveState.stopped': 'Stopped',
   'waveState.soaking': 'Soaking',
   'waveState.pending': 'Sites pending',
+  'waveState.none-upgraded': 'No site upgraded',
   'waveState.done': 'Completed',
   'waveState.rolled-back': 'Rolled back',
 

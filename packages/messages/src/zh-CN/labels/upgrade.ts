@@ -43,6 +43,7 @@ export const upgrade = {
   'waveState.stopped': '已停止',
   'waveState.soaking': '观察中',
   'waveState.pending': '有站点待升级',
+  'waveState.none-upgraded': '没有站点升级',
   'waveState.done': '已完成',
   'waveState.rolled-back': '已回退',
 

@@ -1,12 +1,15 @@
 /** Badge colours for the states of migrations, upgrades, waves and sites. */
 import type { RunState } from '@perennial/domain/migration/run/rules';
-import type { UpgradeState, WaveState } from '@perennial/domain/upgrade/run/rules';
+import type { ShownWaveState } from '@perennial/domain/upgrade/run/pending/rules';
+import type { UpgradeState } from '@perennial/domain/upgrade/run/rules';
 import type { SiteState } from '@perennial/domain/upgrade/site/rules';
 
 export const flowColors = {
   'planned': 'gray',
   'ready': 'gray',
   'waiting': 'gray',
+  'pending': 'gray',
+  'none-upgraded': 'gray',
   'parked': 'gray',
   'paused': 'gray',
   'skipped': 'gray',
@@ -20,4 +23,4 @@ export const flowColors = {
   'rolled-back': 'orange',
   'failed': 'red',
   'aborted': 'red',
-} as const satisfies Record<RunState | UpgradeState | WaveState | SiteState, string>;
+} as const satisfies Record<RunState | UpgradeState | ShownWaveState | SiteState, string>;

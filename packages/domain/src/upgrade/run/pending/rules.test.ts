@@ -9,6 +9,7 @@ test.each([
   [wave(1, 'soaking', 1), 'pending'],
   [wave(1, 'soaking', 1, 3), 'soaking'],
   [wave(1, 'done', 0, 1), 'done'],
+  [wave(1, 'done', 0), 'none-upgraded'],
   [wave(1, 'running', 1), 'running'],
 ])('%j is shown as %s', (given, shown) => {
   expect(shownWaveState(given)).toBe(shown);

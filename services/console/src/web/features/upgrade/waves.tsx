@@ -34,12 +34,7 @@ const Column = ({ no, number, wave }: { no: string; number: number; wave?: Wave 
           {title}
         </Title>
         {state ? (
-          <Badge
-            size="sm"
-            variant="light"
-            color={flowColors[state === 'pending' ? 'waiting' : state]}
-            tt="none"
-          >
+          <Badge size="sm" variant="light" color={flowColors[state]} tt="none">
             {t(`waveState.${state}`)}
           </Badge>
         ) : null}
