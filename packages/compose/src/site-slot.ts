@@ -1,4 +1,4 @@
-/** Emails that tell a customer a new time for the upgrade of one of its sites. */
+/** Emails that tell a customer that the upgrade of one of its sites has a new time, or is skipped. */
 
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { formatDeadline } from '@perennial/messages/format/time';
@@ -22,4 +22,14 @@ export const siteSlotText = (
     t('slot.todo'),
   );
   return { subject, text: `${subject}\n\n${body}\n\n${t('outcome.upgrade', { no, from, to })}\n` };
+};
+
+export const siteSkippedText = (
+  { upgrade: no, site, from, to }: SiteUpgrade,
+  { locale }: { locale: Locale },
+): NoticeText => {
+  const t = mailMessages(locale);
+  const subject = t('slot.skipped', { site });
+  const paragraphs = [subject, t('slot.unchanged', { from }), t('outcome.upgrade', { no, from, to })];
+  return { subject, text: `${paragraphs.join('\n\n')}\n` };
 };

@@ -1,6 +1,6 @@
 import type { NoticeText } from '@perennial/compose/notice';
 import { customerOutcomeOf, finalLossOf, siteOutcomeText } from '@perennial/compose/site-outcome';
-import { siteSlotText } from '@perennial/compose/site-slot';
+import { siteSkippedText, siteSlotText } from '@perennial/compose/site-slot';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { nextSlot } from '@perennial/features/upgrade/queries/slot';
@@ -50,14 +50,31 @@ const slotMail = async (
   };
 };
 
-/** Notifies the recipients of change notices of an outcome or a new start at their production site, and the owners of a loss. */
+/** Only the `skip` command has a request ID. When the whole upgrade ends early, its notices are cancelled instead. */
+const skipMail = async (
+  store: SiteDeps['store'],
+  { tenant, upgrade, site, outcome }: SiteUpgrade,
+  events: readonly SiteEvent[],
+): Promise<Mail | undefined> => {
+  const event = events.findLast(({ kind, requestId }) => kind === 'skipped' && requestId !== undefined);
+  if (!event || outcome !== 'skipped') return undefined;
+  const scope = { tenant, actor: systemActor, requestId: upgrade };
+  const notices = await store.changeNotices.ofSubject(scope, { type: 'upgrade', id: upgrade });
+  const isAnnounced = notices.some(({ sites, calledOff }) => sites.includes(site) && !calledOff);
+  return isAnnounced ? { key: `skipped-${event.seq}`, text: siteSkippedText } : undefined;
+};
+
+/** Notifies the recipients of change notices of an outcome, a skip or a new start at their production site, and the owners of a loss. */
 export const customerMail = async (
   store: SiteDeps['store'],
   record: SiteUpgrade,
   events: readonly SiteEvent[],
   now: number,
 ): Promise<Delivery[]> => {
-  const mail = (await slotMail(store, record, events)) ?? outcomeMail(record, events);
+  const mail =
+    (await slotMail(store, record, events)) ??
+    (await skipMail(store, record, events)) ??
+    outcomeMail(record, events);
   if (!mail) return [];
   const { tenant, upgrade, workflow, seq } = record;
   const scope = { tenant, actor: systemActor, requestId: upgrade };

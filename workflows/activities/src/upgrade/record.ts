@@ -60,7 +60,8 @@ const projectUpgrade =
       (event, locale) => upgradeText(event, record, locale, { sites }),
     );
     await store.upgrades.flush({ ...origin(), record, events, deliveries });
-    if (record.outcome === 'aborted') await cancelNotices(deps, { tenant, no });
+    if (record.outcome === 'aborted' || record.outcome === 'rolled-back')
+      await cancelNotices(deps, { tenant, no });
   };
 
 export const upgradeRecords = (deps: UpgradeRecordDeps): UpgradeRecordActivities => ({

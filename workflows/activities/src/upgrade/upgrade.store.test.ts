@@ -183,19 +183,22 @@ test('customers are notified of a cancellation unless their sites have begun', a
   }
 });
 
-test('a site that an abort skips after its pre-flight is cancelled too', async () => {
-  const { of, steps, become, records, record } = await opened();
-  await steps.planSites({ ...of, after: 0 });
-  await steps.giveNotice(of);
-  const stages = [{ stage: 'pre-flight', plannedMs: 1, startedAt: now, pausedMs: 0 }];
-  await become('fleet-one', { stages, state: 'skipped', outcome: 'skipped' });
-  await records.projectUpgrade({
-    record: { ...record, state: 'aborted', outcome: 'aborted', rev: record.rev + 1 },
-    events: [],
-  });
-  const [notice] = await store.changeNotices.ofSubject(scope, { type: 'upgrade', id: of.no });
-  expect(notice?.calledOff).toEqual({ at: expect.any(Number) });
-});
+test.each(['aborted', 'rolled-back'])(
+  'an upgrade that is %s cancels the notice of a skipped site',
+  async (outcome) => {
+    const { of, steps, become, records, record } = await opened();
+    await steps.planSites({ ...of, after: 0 });
+    await steps.giveNotice(of);
+    const stages = [{ stage: 'pre-flight', plannedMs: 1, startedAt: now, pausedMs: 0 }];
+    await become('fleet-one', { stages, state: 'skipped', outcome: 'skipped' });
+    await records.projectUpgrade({
+      record: { ...record, state: outcome, outcome, rev: record.rev + 1 },
+      events: [],
+    });
+    const [notice] = await store.changeNotices.ofSubject(scope, { type: 'upgrade', id: of.no });
+    expect(notice?.calledOff).toEqual({ at: expect.any(Number) });
+  },
+);
 
 test('the review reports sites that need manual recovery, but not rolled-back ones', async () => {
   const { of, steps, become } = await opened();
@@ -235,4 +238,20 @@ test('the contacts hear of a production site once for each downtime, and the own
     [{}, { seq: 9, attempt: 2 }, { downtimeMs: 5 }].map((over) => mail('blocked', { downSince: 1, ...over })),
   );
   expect(blocked.map(([{ id }]) => id === blocked[0][0].id)).toEqual([true, true, false]);
+});
+
+test('the contacts hear that a site is skipped, if it was announced', async () => {
+  const { of, steps } = await opened();
+  await steps.planSites({ ...of, after: 0 });
+  const site = aSite({ tenant, upgrade: of.no, site: 'fleet-one', outcome: 'skipped' });
+  const mail = (requestId) => customerMail(store, site, [{ kind: 'skipped', data: {}, requestId }], now);
+  expect(await mail('skip')).toEqual([]);
+  await steps.giveNotice(of);
+  expect(await mail('skip')).toMatchObject([
+    {
+      recipient: 'contact-1',
+      payload: { text: expect.stringMatching(/will not take place.*stays on version 1.0.0/s) },
+    },
+  ]);
+  expect(await mail(undefined)).toEqual([]);
 });

@@ -114,6 +114,9 @@ export const run = {
   'outcome.lossUncounted': 'Changes made from {from} to {to} may be lost. We could not count them.',
   'slot.postponed': 'The upgrade of {site} has been moved to {at}',
   'slot.retried': 'A new attempt to upgrade {site} is scheduled for {at}',
+  'slot.skipped': 'The announced upgrade of {site} will not take place as planned',
+  'slot.unchanged':
+    'The site stays on version {from}. If the upgrade is rescheduled, we will send you the new time.',
   'slot.nextWindow': 'its next maintenance window',
   'slot.downtime':
     'Work starts no earlier than that. The system will be offline for up to {minutes} minutes, within a maintenance window.',

@@ -103,6 +103,8 @@ export const run = {
   'outcome.lossUncounted': '{from} 至 {to} 期间的改动可能已丢失，数量无法统计。',
   'slot.postponed': '{site} 的升级已改期至 {at}',
   'slot.retried': '{site} 将重新升级，时间：{at}',
+  'slot.skipped': '{site} 此前预告的升级不再按原计划进行',
+  'slot.unchanged': '该站点仍使用 {from} 版本。如另行安排升级，我们会通知新的时间。',
   'slot.nextWindow': '下一个维护窗口',
   'slot.downtime': '升级不会早于该时间开始，将在维护窗口内进行，预计停机不超过 {minutes} 分钟。',
   'slot.offline': '升级不会早于该时间开始，升级期间系统停机。',
