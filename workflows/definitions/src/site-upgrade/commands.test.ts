@@ -280,3 +280,11 @@ test('postponing a site that has rolled back sets the time of its next attempt',
   expect(game.record().stages[0].startedAt).toBeGreaterThanOrEqual(startsAt);
   expect(left().say('postpone', { startsAt })).toBe('site.over');
 });
+
+test('a skip differs from an abort by its request ID, which decides what the customer is mailed', () => {
+  const requestIdOf = (game: SiteDriver) =>
+    game.state().events.find(({ kind }) => kind === 'skipped').requestId;
+  const aborted = until('pre-flight');
+  aborted.order({ name: 'abort', by, reason: 'wrong release' });
+  expect([skipped(), aborted].map(requestIdOf)).toEqual([expect.any(String), undefined]);
+});
