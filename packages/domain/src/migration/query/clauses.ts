@@ -4,6 +4,18 @@
  */
 import { isOneOf, type Token } from '../../sql/tokens.ts';
 
+/** Beyond these, tracing would take minutes. MySQL itself joins at most 61 tables. */
+const limits = { depth: 100, joinedTables: 100 };
+
+const isTooDeep = (tokens: readonly Token[]): boolean => {
+  let depth = 0;
+  return tokens.some((token) => {
+    if (isOneOf(token, '( [ case')) depth += 1;
+    else if (isOneOf(token, ') ] end') && depth > 0) depth -= 1;
+    return depth > limits.depth;
+  });
+};
+
 /** The positions of the tokens outside any brackets and CASE. */
 const outermost = (tokens: readonly Token[]): number[] => {
   let depth = 0;
@@ -110,9 +122,11 @@ const selectOf = (tokens: readonly Token[]): Select | undefined => {
   const isSummed =
     columns.some((token, at) => isOneOf(token, 'sum count') && columns[at + 1]?.text === '(') &&
     !columns.some((token) => isOneOf(token, 'select over'));
+  const joins = joinsOf(withoutLeadingBrackets(from.slice(1)));
+  if (joins.length > limits.joinedTables) return undefined;
   return {
     items: split(columns, (at) => columns[at]?.text === ','),
-    joins: joinsOf(withoutLeadingBrackets(from.slice(1))),
+    joins,
     where: conditionsOf(where.slice(1)),
     isGrouped: isDistinct || isSummed || group.length > 0,
     ...(having.length > 0 && {
@@ -121,9 +135,13 @@ const selectOf = (tokens: readonly Token[]): Select | undefined => {
   };
 };
 
-/** The branches of a UNION ALL, or the one SELECT. Empty if the query picks or adds rows in a way that cannot be traced. */
+/**
+ * The branches of a UNION ALL, or the one SELECT. Empty if the query is too complex, or picks or adds rows in a way
+ * that cannot be traced.
+ */
 export const selectsOf = (all: readonly Token[]): Select[] => {
   const tokens = all.filter(({ text }) => text !== ';');
+  if (isTooDeep(tokens)) return [];
   if (hasOutermost(tokens, 'with limit offset fetch except intersect rollup cube grouping')) return [];
   const selects = split(tokens, (at) => isOneOf(tokens[at], 'union')).map((branch, i) => {
     if (i === 0) return selectOf(branch);

@@ -49,8 +49,13 @@ const tablesOf = (sql: string, select: Select, members: readonly Member[]): Map<
     tokens.length === 0 ? '' : sql.slice(tokens[0]?.start, tokens.at(-1)?.end);
   const all = (conditions: Token[][]): string =>
     ['1 = 1', ...conditions.map((one) => `(${text(one)})`)].join(' AND ');
-  const namedBy = (condition: Token[]): Set<Member> =>
-    new Set(hasSubquery(condition) ? [] : condition.flatMap((token) => memberOf(members, token) ?? []));
+  const named = new Map(
+    [...select.where, ...members.flatMap(({ on }) => on)].map((condition) => [
+      condition,
+      new Set(hasSubquery(condition) ? [] : condition.flatMap((token) => memberOf(members, token) ?? [])),
+    ]),
+  );
+  const namedBy = (condition: Token[]): Set<Member> => named.get(condition) ?? new Set();
 
   // `JOIN bill ON … AND bill.state = 'posted'` filters on purpose, which is no fault of the join.
   const keepsOn = members.some((one) => isJoinedBy(one, 'right full') || !one.table);
