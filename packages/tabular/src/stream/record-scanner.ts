@@ -27,6 +27,11 @@ export class RecordScanner {
   readonly #terminator: readonly number[] | undefined;
   readonly #quote: number;
   readonly #limit: number;
+  /**
+   * Opening quotes from which an earlier scan ran on to `to` without closing its last quote. The lines after that
+   * record's first can lead to them too, and would each be scanned to the end again.
+   */
+  #deadEnds: { bytes: Uint8Array; from: number; to: number; quotes: Set<number> } | undefined;
 
   /** `limit`: bytes of the longest record. */
   constructor({ encoding, separator, terminator, quote }: Dialect, limit = 8 * 1024 * 1024) {
@@ -66,7 +71,8 @@ export class RecordScanner {
     for (;;) {
       const start = at;
       if (this.#quote !== -1 && at + unit <= to && this.#at(bytes, at) === this.#quote) {
-        at = this.#closingQuote(bytes, at + unit, to);
+        const isDeadEnd = this.#deadEndsOf(bytes, from, to)?.has(at);
+        at = isDeadEnd ? more : this.#closingQuote(bytes, at + unit, to);
         if (at === more) return final ? this.#unclosed(bytes, from, to) : more;
         this.#add(start + unit, at, true);
         at += unit;
@@ -162,8 +168,17 @@ export class RecordScanner {
     return more;
   }
 
+  #deadEndsOf(bytes: Uint8Array, from: number, to: number): Set<number> | undefined {
+    const known = this.#deadEnds;
+    return known?.bytes === bytes && known.to === to && known.from < from ? known.quotes : undefined;
+  }
+
   /** A quote that is never closed takes its own line with it and no other. */
   #unclosed(bytes: Uint8Array, from: number, to: number): number {
+    const quotes = this.#deadEndsOf(bytes, from, to) ?? new Set();
+    for (let i = 0; i < this.count; i += 1)
+      if (this.quoted[i]) quotes.add((this.starts[i] ?? 0) - this.#unit);
+    this.#deadEnds = { bytes, from, to, quotes };
     this.fault = 'quotes';
     const end = this.lineEnd(bytes, from, to);
     return end === more ? to : end;

@@ -40,9 +40,13 @@ const isGroupRow = (row: readonly (string | null)[], [second = [], ...data]: rea
 /** The first row cannot be the header. */
 export class HeaderError extends Error {}
 
+/** As many as a sheet of Excel has. */
+const maxColumns = 16_384;
+
 /** The names in the first row. A column without one is named by its number. `below`: the next few rows. */
 export const columnNames = (row: readonly (string | null)[], below: readonly Cells[]): string[] => {
   const width = Math.max(row.length, ...below.map((cells) => cells.length));
+  if (row.length > maxColumns) throw new HeaderError(`its first line has more than ${maxColumns} columns`);
   if (row.filter((name) => name?.trim()).length === 1 && (row.length === 1 ? width > 1 : width > 2))
     throw new HeaderError(
       `its first line names one column of ${width}; if it is a title above the names, say in \`source.sheets\` of the plan how many lines to leave out: {"skip": 1}`,
