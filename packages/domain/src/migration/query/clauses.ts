@@ -7,25 +7,19 @@ import { isOneOf, type Token } from '../../sql/tokens.ts';
 /** Beyond these, tracing would take minutes. MySQL itself joins at most 61 tables. */
 const limits = { depth: 100, joinedTables: 100 };
 
-const isTooDeep = (tokens: readonly Token[]): boolean => {
+/** How many brackets and CASEs are open after each token. */
+const depthsOf = (tokens: readonly Token[]): number[] => {
   let depth = 0;
-  return tokens.some((token) => {
+  return tokens.map((token) => {
     if (isOneOf(token, '( [ case')) depth += 1;
     else if (isOneOf(token, ') ] end') && depth > 0) depth -= 1;
-    return depth > limits.depth;
+    return depth;
   });
 };
 
 /** The positions of the tokens outside any brackets and CASE. */
-const outermost = (tokens: readonly Token[]): number[] => {
-  let depth = 0;
-  return tokens.flatMap((token, at) => {
-    if (isOneOf(token, '( [ case')) depth += 1;
-    else if (isOneOf(token, ') ] end') && depth > 0) depth -= 1;
-    else if (depth === 0) return at;
-    return [];
-  });
-};
+const outermost = (tokens: readonly Token[]): number[] =>
+  depthsOf(tokens).flatMap((depth, at, all) => (depth === 0 && (all[at - 1] ?? 0) === 0 ? at : []));
 
 /** Each part but the first begins with the token at which it was cut. */
 const cutAt = (tokens: readonly Token[], isCut: (at: number) => boolean): Token[][] =>
@@ -141,7 +135,7 @@ const selectOf = (tokens: readonly Token[]): Select | undefined => {
  */
 export const selectsOf = (all: readonly Token[]): Select[] => {
   const tokens = all.filter(({ text }) => text !== ';');
-  if (isTooDeep(tokens)) return [];
+  if (depthsOf(tokens).some((depth) => depth > limits.depth)) return [];
   if (hasOutermost(tokens, 'with limit offset fetch except intersect rollup cube grouping')) return [];
   const selects = split(tokens, (at) => isOneOf(tokens[at], 'union')).map((branch, i) => {
     if (i === 0) return selectOf(branch);
