@@ -207,6 +207,8 @@ for (const [name, isMissing, start, kill] of [
       expect(site.blockers).toThrow('reader@');
       expect(site.blockers(allowed)).toEqual(['ended reader']);
       const again = await connect('reader');
+      // InnoDB keeps this answer for the next 0.1 s, so its list lacks the transaction below.
+      await sql('SELECT * FROM information_schema.innodb_trx');
       await again.query('BEGIN');
       await again.query('SELECT * FROM lot');
       expect(site.endTransactions(allowed)).toEqual(['ended reader']);

@@ -5,13 +5,21 @@ import { postgresMayEnd } from './hold-queries.ts';
 
 /** Locking every table needs no privilege to see other sessions, and waits for the same ones as DROP DATABASE. */
 const mysql = bash`
+is_blocked() {
+  local error
+  error=$(sql -D "$1" 2>&1 <<<"SET lock_wait_timeout = 2; LOCK TABLES $2") && return 1
+  # A damaged table cannot be locked, but can be dropped.
+  [[ $error = *'ERROR 1205'* ]]
+}
 db_blockers() {
-  local found tables error id who which
+  local found tables id who which
   found=$(sql -e 'SHOW DATABASES')
   grep -qxF -- "$1" <<<"$found" || return 0
   tables=$(sql -D "$1" -e "SELECT concat(char(96), replace(table_name, char(96), char(96, 96)), char(96), ' WRITE')
     FROM information_schema.tables WHERE table_schema = DATABASE() AND table_type <> 'VIEW'" | paste -sd,)
   [ -n "$tables" ] || return 0
+  # Wait before reading the lists: innodb_trx can lag by 0.1 s, and without the blocker every session would be ended.
+  is_blocked "$1" "$tables" || return 0
   local list="SELECT id, concat(user, '@', host) FROM information_schema.processlist WHERE id <> connection_id() AND"
   local open='id IN (SELECT trx_mysql_thread_id FROM information_schema.innodb_trx)' here='db = CAST(DATABASE() AS binary)'
   local only="user IN (SELECT user FROM mysql.db GROUP BY user HAVING min(replace(db, char(92), '') = DATABASE()))"
@@ -20,9 +28,7 @@ db_blockers() {
     ON owner_thread_id = thread_id WHERE object_schema = DATABASE())" "$here AND $open" "db IS NULL AND $open AND $only" "$here" false; do
     found=$(sql -D "$1" -e "$list $which" 2>/dev/null) || continue
     [[ -n $found || $which = false ]] || continue
-    error=$(sql -D "$1" 2>&1 <<<"SET lock_wait_timeout = 2; LOCK TABLES $tables") && return
-    # A damaged table cannot be locked, but can be dropped.
-    [[ $error = *'ERROR 1205'* ]] || return 0
+    is_blocked "$1" "$tables" || return 0
     [[ \${PERENNIAL_END_SESSIONS:-} = 1 && -n $found ]] || break
     while read -r id who; do
       if sql -e "KILL $id" </dev/null; then printf 'writer\tended\tsession\t%s\n' "$who #$id"; fi
