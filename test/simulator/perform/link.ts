@@ -91,6 +91,10 @@ const offerFaults = async ({ world, person, link }: Visit, { button, about }: Li
 export const subjectOfLink = (link: string, { subject }: Mail): string | undefined =>
   new URL(link).pathname.split('/').slice(4).at(-2) ?? ticketIn(subject);
 
+/** The number of the follow-up, where a ticket's page says that the ticket is continued there. */
+const followUpIn = (page: string): string | undefined =>
+  page.includes('的后续问题在本工单中继续处理') ? /<p>(T-\d+) · /.exec(page)?.[1] : undefined;
+
 /** Undefined if the mail has not arrived, or its page no longer has the button. */
 export const performLink = async (
   world: World,
@@ -102,12 +106,12 @@ export const performLink = async (
     mail.links.find((one) => one.includes(`/hooks/${hook}/`) && subjectOfLink(one, mail) === about);
   const mail = await world.mailbox.find(person.email, (one) => Boolean(linkIn(one)), mailPatienceMs);
   const link = mail && linkIn(mail);
-  const form = link
-    ? formsIn((await send(world, person, link)).text).find((one) => one.buttons.includes(button))
-    : undefined;
+  const page = link ? (await send(world, person, link)).text : '';
+  const form = formsIn(page).find((one) => one.buttons.includes(button));
   if (!link || !form) return undefined;
 
-  const named = /^T-\d+$/.test(about) ? await ticketOf(world, person.vendor, about) : undefined;
+  const no = followUpIn(page) ?? about;
+  const named = /^T-\d+$/.test(no) ? await ticketOf(world, person.vendor, no) : undefined;
   // A merged ticket's link acts on the target.
   const ticket = named && withSuccessors(named).at(-1);
   const customers = person.customer ? [person.customer] : undefined;
