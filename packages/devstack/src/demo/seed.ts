@@ -97,7 +97,6 @@ export const seedDemo = async (target: DemoTarget): Promise<Demo> => {
       return { keys: before.keys, sites: before.sites, people: before.complete };
     const now = (known ? before.since : undefined) ?? Date.now();
     const sites = await seedRegisters(store, target.intake, now);
-    if (!known) await store.identity.vendors.changeSettings(scope, { subscribeContacts: false, reason });
     await seedMonitors(store, scope, reason);
     // The history's reports need an issuer.
     if (target.history) await store.identity.vendors.giveName(scope, '青禾软件 Qinghe Software', reason);

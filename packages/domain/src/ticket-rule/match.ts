@@ -28,7 +28,7 @@ const wordPattern = (word: string): RegExp => {
   return new RegExp(`(?!${inside})${escapeRegExp(word)}(?!${inside})`, 'u');
 };
 
-const hasKeyword = (texts: string[], keywords: string[], wholeWords = false): boolean => {
+const hasKeyword = (texts: string[], keywords: string[], wholeWords: boolean): boolean => {
   const text = folded(texts.join('\n'));
   return keywords
     .map(folded)

@@ -41,16 +41,10 @@ export type RuleConditions = {
 /** `event`: keywords, channels, tags and the field are read from the triggering event, if it has them. */
 export const ruleSubjects = ['event', 'ticket'] as const;
 
-export type Matching = { subject: (typeof ruleSubjects)[number]; wholeWords: boolean };
+type Matching = { subject: (typeof ruleSubjects)[number]; wholeWords: boolean };
 export const newRuleMatching: Matching = { subject: 'event', wholeWords: true };
 
-/** The defaults are those of rules that were stored without these settings. */
-export const matchingOf = ({ subject = 'ticket', wholeWords = false }: Partial<Matching>): Matching => ({
-  subject,
-  wholeWords,
-});
-
-export type TicketRule = Partial<Matching> & {
+export type TicketRule = Matching & {
   no: string;
   name: string;
   on: (typeof ruleTriggers)[number][];

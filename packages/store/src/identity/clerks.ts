@@ -8,7 +8,6 @@ import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
 import { listedSenders } from '../inbound/senders.ts';
 import { readSettings } from '../vendor/read-settings.ts';
-import { settingsKey } from '../vendor/row.ts';
 import { listedOwners } from './listed-owners.ts';
 import type { Clerk, ClerkRepository } from './port.ts';
 
@@ -44,8 +43,9 @@ export const clerkRepository = (context: StoreContext): ClerkRepository => {
   const { rows } = context;
   return {
     async tenants() {
-      const ids = (await rows.registers.distinct('tenant')).map((tenant) => settingsKey(tenant, 'settings'));
-      return rows.registers.distinct('tenant', { '_id': { $in: ids }, 'row.portalCodes': true });
+      const all = await rows.registers.distinct('tenant');
+      const settings = await Promise.all(all.map((tenant) => readSettings(rows, tenant)));
+      return all.filter((_, i) => settings[i]?.portalCodes);
     },
     async find(tenant, email) {
       if (!(await readSettings(rows, tenant)).portalCodes) return [];

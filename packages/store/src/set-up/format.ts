@@ -17,14 +17,15 @@ import { StoreNotUsable } from './not-usable.ts';
  * queues all jobs in one outbox, and counts allowances and caps by each contract's own periods.
  * 8: has the watchdog's findings and the ids of applied commands. 9: has ledgers, opening positions and service plans.
  * 10: indexes ratings, due starts, and refiled tickets, whose breaches earn no credits.
+ * 11: has the settings of older vendors and ticket rules, which no longer equal the schemas' defaults.
  */
-export const storeFormat = 10;
+export const storeFormat = 11;
 
 /**
  * The format of the oldest build that may still use a store of `storeFormat`. Leave it when a format only adds
  * collections, indexes or optional fields, so that the previous release can run beside this one. Otherwise raise it too.
  */
-export const oldestCompatibleFormat = 9;
+export const oldestCompatibleFormat = 11;
 
 /** Returns undefined for a store that was never set up. @throws StoreNotUsable for a newer, incompatible format. */
 export const formatOf = async ({ rows }: StoreContext): Promise<number | undefined> => {
@@ -56,6 +57,10 @@ export const setUp = async (uri: string, context: StoreContext): Promise<void> =
   if (format > 0 && format < 10) {
     const { withdrawRefiled } = await import('../credit/withdraw-refiled.ts');
     await withdrawRefiled(context);
+  }
+  if (format > 0 && format < 11) {
+    const { migrateToFormat11 } = await import('./format-11.ts');
+    await migrateToFormat11(context);
   }
   const backfilled = await backfillJobs(context);
   await context.rows.storeInfo.updateOne(

@@ -3,12 +3,7 @@ import { invalidField } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { meetsConditions } from '@perennial/domain/ticket-rule/match';
-import {
-  matchingOf,
-  newRuleMatching,
-  ruleLimits,
-  type TicketRule,
-} from '@perennial/domain/ticket-rule/rules';
+import { newRuleMatching, ruleLimits, type TicketRule } from '@perennial/domain/ticket-rule/rules';
 import { addAction } from '@perennial/feature-kit/record/actions';
 import { addReadRoutes, tagOf } from '@perennial/feature-kit/record/read-routes';
 import { msg } from '@perennial/messages/message';
@@ -72,7 +67,7 @@ const validate = async (
 
 export const ruleRoutes: Routes = (app, { store, now }) => {
   const records = store.ticketRules;
-  const view = { schema, of: (record: TicketRule) => ({ ...record, ...matchingOf(record) }) };
+  const view = { schema, of: (record: TicketRule) => record };
   const shared = { method: 'post', permission: 'automation.write', tag: tagOf(ticketRule) } as const;
   /** Other processes may have cached that the vendor has no rules. Waits, so that the rule applies once it is confirmed. */
   const around = async <R extends TicketRule>(scope: Scope, save: () => Promise<R>): Promise<R> => {
@@ -103,9 +98,10 @@ export const ruleRoutes: Routes = (app, { store, now }) => {
       name: 'replace',
       summary: 'Replace a ticket rule',
       body: ruleBody.extend({ reason: reasonText }),
-      apply: async (old, { reason, ...rule }, scope) => {
+      apply: async (old, { reason, ...given }, scope) => {
+        const rule = { subject: old.subject, wholeWords: old.wholeWords, ...given };
         await validate(store, scope, rule, old.no);
-        return replacement(old, { ...matchingOf(old), ...rule }, reason);
+        return replacement(old, rule, reason);
       },
     },
   );

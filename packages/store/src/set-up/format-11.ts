@@ -1,0 +1,7 @@
+/** The steps from any earlier format to format 11. Each can be repeated. */
+import type { StoreContext } from '../core/context.ts';
+import { keepFormerDefaults } from './former-defaults.ts';
+
+export const migrateToFormat11 = async (context: StoreContext): Promise<void> => {
+  await keepFormerDefaults(context);
+};
