@@ -51,7 +51,7 @@ test('without one it is refused with the remedy, and nothing is noted as read', 
   const { admit, noted } = doorWith([]);
   await expect(admit(scopeOf('auditor'), call)).rejects.toMatchObject({
     code: 'auth.forbidden',
-    message: expect.stringContaining('POST /v1/audit-grants'),
+    message: expect.stringContaining('grant you the role auditor again'),
   });
   expect(noted).toEqual([]);
 });

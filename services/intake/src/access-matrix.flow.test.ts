@@ -24,6 +24,7 @@ const vendors = new Set([
   'GET /v1/calendars/:id/impact',
   'POST /v1/calendars/:id/holidays',
   'DELETE /v1/keys/:id',
+  'POST /v1/keys/:id/rotate',
   'POST /v1/webhooks/:id/rotate-secret',
   'DELETE /v1/audit-grants/:id',
   'POST /v1/agents/:id/revoke',

@@ -308,6 +308,12 @@ const table: Row[] = [
   { route: 'DELETE /v1/keys/:id', path: ({ keyId }) => `/v1/keys/${keyId}`, bohai: [403], other: [403] },
   { route: 'GET /v1/customer-access', path: () => '/v1/customer-access', bohai: [403], other: [403] },
   {
+    route: 'POST /v1/keys/:id/rotate',
+    path: ({ keyId }) => `/v1/keys/${keyId}/rotate`,
+    bohai: [403],
+    other: [403],
+  },
+  {
     route: 'POST /v1/keys/:id/authorisation',
     path: ({ keyId }) => `/v1/keys/${keyId}/authorisation`,
     bohai: [403],

@@ -39,7 +39,9 @@ test('without a grant every procedure and file is refused with the remedy, and n
     const response = await app.request(path);
     expect(response.status).toBe(403);
   }
-  expect(await (await app.request('/trpc/tickets.board')).text()).toContain('POST /v1/audit-grants');
+  expect(await (await app.request('/trpc/tickets.board')).text()).toContain(
+    'grant you the role auditor again',
+  );
   expect(scopes).toEqual([]);
   expect(noted).toEqual([]);
 });

@@ -33,6 +33,7 @@ const grantRole = async (store: Store, scope: Scope, role: DemoRole, now: number
     ...(isCustomerRole(role) ? { customer: 'acme' } : {}),
     from: now,
     expiresAt,
+    ...(role === 'auditor' && { period: { from: now - 2 * 365 * dayMs, to: expiresAt } }),
     reason: 'role of the demo',
   });
 };

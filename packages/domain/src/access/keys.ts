@@ -38,3 +38,7 @@ export const refusalOfKey = (
     return { code: 'self', ...msg('key.forYourself', { role }) };
   return undefined;
 };
+
+/** Whether the key is revoked when this person is deactivated or erased. */
+export const endsWith = (key: { person?: string; createdBy?: readonly string[] }, person: string): boolean =>
+  key.person === person || key.createdBy?.includes(person) === true;

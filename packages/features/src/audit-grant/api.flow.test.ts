@@ -49,7 +49,7 @@ test('an auditor without a grant reads nothing, is told how to get one, and the 
   const { status, json } = await read(`/v1/tickets/${no}`);
   expect(status).toBe(403);
   expect(json.code).toBe('auth.forbidden');
-  expect(json.detail).toContain('POST /v1/audit-grants');
+  expect(json.detail).toContain('grant you the role auditor again');
   expect(await reads()).toEqual([]);
   const denied = await world.store.securityEvents.list(world.scopeOf('lead'), { kind: 'denied', limit: 10 });
   expect(denied.items.map(({ actor }) => actor.id)).toContain(key.id);

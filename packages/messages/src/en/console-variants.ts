@@ -9,8 +9,6 @@ export const consoleVariants = {
   'attachment.noBucket': 'No S3 bucket is connected. Ask the operator to connect one.',
   'attachment.notFound': 'The attachment does not exist. Customers read attachments through their ticket.',
   'attachment.notUploaded': 'Upload the attachment first.',
-  'auditGrant.required':
-    'An auditor needs an active grant. Ask an administrator or security administrator for one.',
   'bi.grouping': 'This metric cannot be grouped that way. The catalogue of metrics lists its dimensions.',
   'change.approvalRequired': 'Change {no} is {state}. Request its approval first.',
   'change.noticeRequired': 'The contract of {customer} requires advance notice. Announce the change first.',

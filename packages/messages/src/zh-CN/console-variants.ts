@@ -11,7 +11,6 @@ export const consoleVariants = {
   'attachment.noBucket': '尚未连接 S3 存储桶，请联系运维人员。',
   'attachment.notFound': '附件不存在。客户须通过工单读取附件。',
   'attachment.notUploaded': '请先上传附件。',
-  'auditGrant.required': '审计员须有生效的审计授权，请向管理员或安全管理员申请。',
   'bi.grouping': '该指标不支持此分组维度，可用维度见“指标目录”。',
   'change.approvalRequired': '变更 {no} 的状态为 {state}，请先发起审批。',
   'change.noticeRequired': '客户 {customer} 的合同要求提前通知，请先发布变更通知。',

@@ -1,4 +1,5 @@
 /** Deactivates and reactivates people. Their row, account and history stay, so that old records keep their names. */
+import { endsWith } from '@perennial/domain/access/keys';
 import { DomainError } from '@perennial/domain/errors';
 import { isPending } from '@perennial/domain/people/roles';
 import { type Person, personRow } from '@perennial/domain/register/schema';
@@ -16,7 +17,7 @@ import type { ActivationRepository } from './port.ts';
 import { lockAccess } from './refuse-deactivated.ts';
 
 export const activationRepository = ({ rows, transact, now }: StoreContext): ActivationRepository => {
-  /** Ends the person's roles, API keys, audit grants and unused links. */
+  /** Ends the person's roles, audit grants and unused links, and the API keys that they created or that act as them. */
   const endAccess = async (session: Session, scope: Scope, person: string, reason: string): Promise<void> => {
     const { tenant } = scope;
     const [at, options] = [now(), { session }];
@@ -38,8 +39,8 @@ export const activationRepository = ({ rows, transact, now }: StoreContext): Act
         changes: [{ path: `/people/${person}/roles`, old: grant.role, new: null }],
       });
     }
-    for (const { _id, key } of await rows.keys.find({ tenant, 'key.person': person }, options).toArray()) {
-      if (key.revokedAt !== undefined) continue;
+    for (const { _id, key } of await rows.keys.find({ tenant }, options).toArray()) {
+      if (key.revokedAt !== undefined || !endsWith(key, person)) continue;
       const record = { ...key, revokedAt: at };
       await rows.keys.updateOne({ _id }, { $set: { key: record } }, options);
       await audit({ type: 'key', id: key.id, customer: key.customer, action: 'key.revoked', record });

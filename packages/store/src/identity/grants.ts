@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { requiredCourse } from '@perennial/domain/access/training';
 import { DomainError } from '@perennial/domain/errors';
-import { forbiddenBy, type RoleGrant, validTraining } from '@perennial/domain/people/roles';
+import { forbiddenBy, isPending, type RoleGrant, validTraining } from '@perennial/domain/people/roles';
 import { type Message, msg } from '@perennial/messages/message';
+import { endAuditGrants, setAuditPeriod } from '../audit-grant/follow.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { noteAccountChange, ownersSince } from './account-changes.ts';
@@ -14,7 +15,8 @@ import { refuseDeactivated } from './refuse-deactivated.ts';
 
 const conflict = (message: Message): DomainError => new DomainError('identity.conflict', message);
 
-export const grantRepository = ({ rows, transact, now }: StoreContext): GrantRepository => {
+export const grantRepository = (context: StoreContext): GrantRepository => {
+  const { rows, transact, now } = context;
   /** When the training the role stands on ends; the grant's own end where it stands on none. */
   const endOf = async (session: Session, tenant: string, wanted: NewGrant): Promise<number> => {
     const course = requiredCourse[wanted.role];
@@ -29,7 +31,7 @@ export const grantRepository = ({ rows, transact, now }: StoreContext): GrantRep
     return Math.min(wanted.expiresAt, valid.expiresAt);
   };
   return {
-    grant: (scope, wanted) =>
+    grant: (scope, { period, ...wanted }) =>
       transact(async (session) => {
         const { tenant, actor } = scope;
         if (actor.id === wanted.person) throw conflict(msg('role.selfGrant'));
@@ -69,6 +71,8 @@ export const grantRepository = ({ rows, transact, now }: StoreContext): GrantRep
           changes: [{ path: `/people/${grant.person}/roles`, old: null, new: grant.role }],
           reason: grant.reason,
         });
+        const { reason, expiresAt } = grant;
+        if (period) await setAuditPeriod(context, session, scope, { person, ...period, reason, expiresAt });
         return grant;
       }),
     revoke: (scope, person, id, reason) =>
@@ -89,6 +93,11 @@ export const grantRepository = ({ rows, transact, now }: StoreContext): GrantRep
           changes: [{ path: `/people/${person}/roles`, old: grant.role, new: null }],
           reason,
         });
+        if (grant.role === 'auditor') {
+          const held = await rows.grants.find({ tenant: scope.tenant, person }, { session }).toArray();
+          if (!held.some((one) => one.grant.role === 'auditor' && isPending(one.grant, now())))
+            await endAuditGrants(context, session, scope, { holder: person, reason });
+        }
         return grant;
       }),
     holders: (tenant, at, customer) => roleHolders(rows, tenant, at, customer),

@@ -8,6 +8,7 @@ import { refuseErased } from '../erasure/refuse-erased.ts';
 import { noteAccountChange } from './account-changes.ts';
 import { note } from './note.ts';
 import type { Login, LoginRepository } from './port.ts';
+import { notifyOfReset } from './reset-notice.ts';
 import type { LoginRow } from './rows.ts';
 
 const viewOf = ({
@@ -56,6 +57,7 @@ export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRep
     });
     if (set?.signingSuspended)
       await noteAccountChange(rows, session, cause, { person: row.person, kind: 'secondFactor', at: now() });
+    if (action === 'login.totpForgotten') await notifyOfReset(rows, session, viewOf(changed), now());
     return changed;
   };
   /** Decides on the row inside the transaction; undefined leaves everything as it is. */

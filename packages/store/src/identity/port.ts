@@ -135,7 +135,8 @@ export interface SentCodeRepository {
   accept(cause: Cause, token: string): Promise<void>;
 }
 
-export type NewGrant = Omit<RoleGrant, 'id' | 'grantedBy' | 'revokedAt'>;
+/** `period` gives an auditor their audit grant. */
+export type NewGrant = Omit<RoleGrant, 'id' | 'grantedBy' | 'revokedAt'> & Pick<Scope, 'period'>;
 
 export interface GrantRepository {
   /**

@@ -1,16 +1,23 @@
 import { randomBytes, randomUUID } from 'node:crypto';
+import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
+import { moveAuditGrants, setAuditPeriod } from '../audit-grant/follow.ts';
 import { rowsById } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf, sha256 } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
 import { refuseDeactivated } from '../identity/refuse-deactivated.ts';
-import type { ApiKey, ApiKeyRepository } from '../ports.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
 import { isFeeHidden } from '../vendor/read-settings.ts';
+import { creatorsOf } from './creators.ts';
+import type { ApiKey, ApiKeyRepository, KeyDraft, NewKey } from './port.ts';
 
-export const keyRepository = ({ rows, transact, now }: StoreContext): ApiKeyRepository => {
+const randomSecret = (): string => `pk_${randomBytes(32).toString('base64url')}`;
+
+export const keyRepository = (context: StoreContext): ApiKeyRepository => {
+  const { rows, transact, now } = context;
   const byHash = rowsById((ids) => rows.keys.find({ _id: { $in: ids } }).toArray());
   const note = (session: Session, scope: Scope, key: ApiKey, action: string, reason?: string) =>
     appendAudit(rows, session, [
@@ -27,24 +34,64 @@ export const keyRepository = ({ rows, transact, now }: StoreContext): ApiKeyRepo
         cause: { requestId: scope.requestId },
       },
     ]);
+  const rowOf = (session: Session, tenant: string, id: string) =>
+    rows.keys.findOne({ tenant, 'key.id': id }, { session });
+  const insert = async (session: Session, scope: Scope, draft: KeyDraft, secret: string): Promise<NewKey> => {
+    const { tenant, actor } = scope;
+    const usedId = actor.kind === 'key' ? actor.id : scope.key?.id;
+    const used = usedId === undefined ? null : await rowOf(session, tenant, usedId);
+    const createdBy = creatorsOf(actor, used?.key);
+    const key: ApiKey = {
+      id: randomUUID(),
+      tenant,
+      ...draft,
+      ...(createdBy.length > 0 && { createdBy }),
+      prefix: secret.slice(0, 9),
+      createdAt: now(),
+    };
+    for (const person of new Set([key.person ?? [], createdBy].flat()))
+      await refuseDeactivated(rows, session, tenant, person);
+    await rows.keys.insertOne({ _id: sha256(secret), tenant, key }, { session });
+    await note(session, scope, key, 'key.created');
+    const created = { kind: 'key-created', about: key.id, detail: { role: key.role } } as const;
+    await recordSecurityEvent(rows, session, scope, created, now());
+    return { secret, key };
+  };
+  const revoke = async (session: Session, scope: Scope, id: string, reason: string) => {
+    const row = await rowOf(session, scope.tenant, id);
+    if (!row || row.key.revokedAt !== undefined) return row?.key;
+    const key = { ...row.key, revokedAt: now() };
+    await rows.keys.replaceOne({ _id: row._id }, { tenant: row.tenant, key }, { session });
+    await note(session, scope, key, 'key.revoked', reason);
+    return key;
+  };
   return {
-    async create(scope, grant, secret = `pk_${randomBytes(32).toString('base64url')}`) {
-      const key: ApiKey = {
-        id: randomUUID(),
-        tenant: scope.tenant,
-        ...grant,
-        prefix: secret.slice(0, 9),
-        createdAt: now(),
-      };
-      await transact(async (session) => {
-        if (key.person !== undefined) await refuseDeactivated(rows, session, scope.tenant, key.person);
-        await rows.keys.insertOne({ _id: sha256(secret), tenant: scope.tenant, key }, { session });
-        await note(session, scope, key, 'key.created');
-        const created = { kind: 'key-created', about: key.id, detail: { role: key.role } } as const;
-        await recordSecurityEvent(rows, session, scope, created, now());
-      });
-      return { secret, key };
-    },
+    create: (scope, { period, ...draft }, secret = randomSecret()) =>
+      transact(async (session) => {
+        const created = await insert(session, scope, draft, secret);
+        const { id, person = id, name: reason, expiresAt } = created.key;
+        if (period) await setAuditPeriod(context, session, scope, { person, ...period, reason, expiresAt });
+        return created;
+      }),
+    rotate: (scope, id, reason) =>
+      transact(async (session) => {
+        const old = (await rowOf(session, scope.tenant, id))?.key;
+        if (!old || old.revokedAt !== undefined || old.expiresAt <= now())
+          throw new DomainError('identity.conflict', msg('key.ended', { id }));
+        await revoke(session, scope, id, reason);
+        const { role, name, expiresAt, customer, person, channel } = old;
+        const draft = {
+          role,
+          name,
+          expiresAt,
+          ...(customer !== undefined && { customer }),
+          ...(person !== undefined && { person }),
+          ...(channel !== undefined && { channel }),
+        };
+        const created = await insert(session, scope, draft, randomSecret());
+        await moveAuditGrants(context, session, scope, { from: id, to: created.key.id, reason });
+        return created;
+      }),
     async find(secret) {
       const key = (await byHash(sha256(secret)))?.key;
       return key && (await isFeeHidden(rows, key.tenant, [key.role])) ? { ...key, isFeeHidden: true } : key;
@@ -64,19 +111,6 @@ export const keyRepository = ({ rows, transact, now }: StoreContext): ApiKeyRepo
         await note(session, scope, key, isAuthorised ? 'key.authorised' : 'key.deauthorised', reason);
         return key;
       }),
-    async revoke(scope, id, reason) {
-      // Keys are found by their secret's hash, which nobody has here; it never changes.
-      const found = (await rows.keys.find({ tenant: scope.tenant }).toArray()).find((r) => r.key.id === id);
-      if (!found) return undefined;
-      const { _id } = found;
-      return transact(async (session) => {
-        const row = await rows.keys.findOne({ _id }, { session });
-        if (!row || row.key.revokedAt !== undefined) return row?.key;
-        const key = { ...row.key, revokedAt: now() };
-        await rows.keys.replaceOne({ _id }, { tenant: row.tenant, key }, { session });
-        await note(session, scope, key, 'key.revoked', reason);
-        return key;
-      });
-    },
+    revoke: (scope, id, reason) => transact((session) => revoke(session, scope, id, reason)),
   };
 };

@@ -9,12 +9,13 @@ import { roles } from '@perennial/domain/scope/rules';
 
 const keysTable = (keys: ApiKey[]): string =>
   wideTable(
-    keys.map(({ id, name, role, customer, prefix, expiresAt, revokedAt, authorised }) => ({
+    keys.map(({ id, name, role, customer, prefix, createdBy, expiresAt, revokedAt, authorised }) => ({
       id,
       name,
       role: named('role', role),
       customer,
       prefix,
+      createdBy: createdBy?.join(', '),
       expires: formatTime(expiresAt),
       revoked: formatTime(revokedAt),
       ...(keys.some((one) => one.authorised) && { authorised: formatTime(authorised?.at) }),
@@ -31,6 +32,7 @@ export const addKeys: AddCommands = (program, cli) => {
     .addOption(choice('--role <role>', roles).makeOptionMandatory())
     .option('--customer <id>')
     .option('--person <id>')
+    .option('--period <period>')
     .addOption(time('--expires <when>', cli).makeOptionMandatory())
     .action(async ({ expires: expiresAt, ...options }) => {
       await cli.print(intake.post('/v1/keys', { body: { ...options, expiresAt } }), ({ secret }) => secret);
@@ -38,6 +40,16 @@ export const addKeys: AddCommands = (program, cli) => {
     });
 
   key.command('list').action(() => cli.printPage(intake.get('/v1/keys'), keysTable));
+
+  key
+    .command('rotate')
+    .argument('<id>')
+    .option('--reason <text>')
+    .action(async (id, { reason }) => {
+      const body = { reason: await requireReason(cli, reason) };
+      await cli.print(intake.post('/v1/keys/{id}/rotate', { id, body }), ({ secret }) => secret);
+      cli.note(t('identity.keyShownOnce'));
+    });
 
   key
     .command('revoke')

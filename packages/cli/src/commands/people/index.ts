@@ -26,7 +26,17 @@ const accountsTable = (accounts: Account[]): string =>
     })),
   );
 
-const dutyLines = (duties: { message: string }[]): string => duties.map(({ message }) => message).join('\n');
+type OwnKey = { id: string; name: string; person?: string };
+
+const dutyLines = (person: string, duties: { message: string }[], keys: OwnKey[]): string =>
+  [
+    ...duties.map(({ message }) => message),
+    ...keys.map((key) =>
+      key.person === person
+        ? t('identity.personalKey', { name: key.name })
+        : t('identity.createdKey', { id: key.id, name: key.name }),
+    ),
+  ].join('\n');
 
 export const addPeople: AddCommands = (program, cli) => {
   const { intake } = cli;
@@ -64,12 +74,16 @@ export const addPeople: AddCommands = (program, cli) => {
     .option('--to <person>')
     .option('--reason <text>')
     .action(async (id, { to, ...options }) => {
-      if (to === undefined) return cli.printPage(intake.get('/v1/people/{id}/handover', { id }), dutyLines);
+      if (to === undefined)
+        return cli.print(
+          intake.get('/v1/people/{id}/handover', { id }),
+          ({ items, keys }) => dutyLines(id, items, keys) || t('output.empty'),
+        );
       const body = await withRequiredReason(cli, { to, ...options });
       return cli.print(
         intake.post('/v1/people/{id}/handover', { id, body }),
-        ({ reassigned, remaining }) =>
-          `${t('identity.handedOver', { to, count: reassigned.length, remaining: remaining.length })}\n${dutyLines(remaining)}`,
+        ({ reassigned, remaining, keys }) =>
+          `${t('identity.handedOver', { to, count: reassigned.length, remaining: remaining.length })}\n${dutyLines(id, remaining, keys)}`,
       );
     });
 
@@ -96,6 +110,7 @@ export const addPeople: AddCommands = (program, cli) => {
   command('grant')
     .addOption(choice('--role <role>', roles).makeOptionMandatory())
     .addOption(time('--from <when>', cli))
+    .option('--period <period>')
     .addOption(expires())
     .option('--reason <text>')
     .action(async (id, { expires: expiresAt, ...options }) =>

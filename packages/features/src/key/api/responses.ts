@@ -11,6 +11,12 @@ export const apiKeySchema = model('ApiKey', {
   expiresAt: instant,
   role: z.enum(roles),
   person: z.string().optional(),
+  createdBy: z
+    .array(z.string())
+    .optional()
+    .describe(
+      'Its creator, and those of the key that was used to create it. It ends with each of these people.',
+    ),
   authorised: z
     .object({ by: z.string(), at: instant })
     .optional()

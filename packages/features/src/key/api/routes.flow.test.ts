@@ -54,7 +54,7 @@ test.each(['qa', 'customer-owner'])(
 );
 
 test('a security administrator does, for others', async () => {
-  const made = await make('guard', { role: 'auditor', person: 'li.wei' });
+  const made = await make('guard', { role: 'auditor', person: 'li.wei', period: '2026' });
   expect(made.status).toBe(201);
   expect(made.json.secret).toMatch(/^pk_/);
 });

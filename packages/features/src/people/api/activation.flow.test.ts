@@ -104,3 +104,65 @@ test('only another administrator of the same vendor can deactivate a person', as
   expect(await overviewOf('boss', foreign)).toBeUndefined();
   expect((await world.ask('GET', '/v1/people/overview', { token: await keyOf('agent') })).status).toBe(403);
 });
+
+const askKeys = async (token: string, path: string, body: object) => {
+  const { status, json } = await world.ask('POST', `/v1/keys${path}`, { body, token });
+  return { ...json, status };
+};
+const create = (token: string, role: Role, more: object = {}) =>
+  askKeys(token, '', { name: role, role, expiresAt: new Date(expiresAt).toISOString(), ...more });
+const rotate = (token: string, id: string) => askKeys(token, `/${id}/rotate`, { reason });
+const statusOf = async ({ secret }: { secret: string }, path = '/v1/me'): Promise<number> =>
+  (await world.ask('GET', path, { token: secret })).status;
+const signedIn = async (id: string, role: Role): Promise<string> => {
+  await add(id);
+  await world.addLogin(id);
+  await world.grant(id, role);
+  return (await world.enrol(`${id}@vendor.example`)).token;
+};
+
+test('keys end with their creator, as do those made with them, unless somebody rotates them', async () => {
+  const maker = await signedIn('maker', 'security-administrator');
+  const heir = await signedIn('heir', 'administrator');
+  await add('colleague');
+  const [plain, taken, parent] = [
+    await create(maker, 'agent'),
+    await create(maker, 'agent', { name: 'monitoring' }),
+    await create(maker, 'administrator'),
+  ];
+  const acting = await create(maker, 'administrator', { person: 'colleague' });
+  const [child, childOfActing] = [await create(parent.secret, 'agent'), await create(acting.secret, 'agent')];
+  expect([plain, child, childOfActing].map((key) => key.createdBy)).toEqual([
+    ['maker'],
+    ['maker'],
+    ['colleague', 'maker'],
+  ]);
+  const rotated = await rotate(maker, parent.id);
+  const successor = await rotate(heir, taken.id);
+  expect(successor).toMatchObject({ status: 201, name: 'monitoring', role: 'agent', createdBy: ['heir'] });
+  expect(await statusOf(taken)).toBe(401);
+
+  const ending = [plain, rotated, acting, child, childOfActing];
+  const { keys } = (await world.ask('GET', '/v1/people/maker/handover', { token: heir })).json;
+  expect(keys.map(({ id }) => id).sort()).toEqual(ending.map(({ id }) => id).sort());
+  await post('maker/deactivate', {}, heir);
+  expect(await Promise.all(ending.map((key) => statusOf(key)))).toEqual(ending.map(() => 401));
+  expect(await statusOf(successor)).toBe(200);
+  expect((await rotate(heir, plain.id)).status).toBe(409);
+});
+
+test('rotating a key needs the right to create it, and an auditor’s keeps its period', async () => {
+  const guard = await keyOf('security-administrator');
+  expect(await create(guard, 'auditor')).toMatchObject({ status: 422, errors: [{ path: '/period' }] });
+  const auditor = await create(guard, 'auditor', { period: '2026' });
+  expect(await statusOf(auditor, '/v1/tickets')).toBe(200);
+  expect((await rotate(administrator, auditor.id)).status).toBe(403);
+  expect(await statusOf(await rotate(guard, auditor.id), '/v1/tickets')).toBe(200);
+  const { key } = await world.store.keys.create(seedScope, {
+    role: 'lead',
+    setup: true,
+    name: 'set-up',
+    expiresAt,
+  });
+  expect((await rotate(administrator, key.id)).status).toBe(409);
+});

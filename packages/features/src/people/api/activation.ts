@@ -17,7 +17,7 @@ export const activationRoutes: AuthRoutes = (app, { store, identity }) => {
     permission: 'person.manage',
     summary: 'Deactivate a person',
     description:
-      'Revokes their roles, API keys, audit grants, links and sessions, and stops their notifications. Records keep their name.',
+      'Revokes their roles, audit grants, links and sessions, and the API keys that they created or that act as them. Stops their notifications. Records keep their name.',
     tag: 'People',
     body,
     response,

@@ -57,7 +57,13 @@ const post = (path: string, body: object, token = administrator) => world.ask('P
 const grant = (person: string, role: Role, over: object = {}, token = administrator) =>
   post(
     `/v1/people/${person}/roles`,
-    { role, expiresAt: iso(world.clock.now + 30 * dayMs), reason: 'joined the desk', ...over },
+    {
+      role,
+      expiresAt: iso(world.clock.now + 30 * dayMs),
+      reason: 'joined the desk',
+      ...(role === 'auditor' && { period: '2026' }),
+      ...over,
+    },
     token,
   );
 const train = (person: string, days: number) =>
@@ -230,6 +236,43 @@ test('a reset link ends after an hour', async () => {
   const link = await linkOf(email);
   world.clock.now += resetLinkMs;
   expect((await accept(link, newPassword)).json.code).toBe('auth.expired');
+});
+
+test('an auditor is given a period with the role, reads at once, and loses both together', async () => {
+  const { id, email } = await register();
+  for (const [role, period] of [
+    ['auditor', undefined],
+    ['auditor', '2026-12-31..2026-01-01'],
+    ['agent', '2026'],
+  ] as const)
+    expect(await grant(id, role, { period })).toMatchObject({
+      status: 422,
+      json: { errors: [{ path: '/period' }] },
+    });
+  const periods = async () =>
+    (await world.ask('GET', '/v1/audit-grants', { token: administrator })).json.items
+      .filter(({ person, inForce }) => person === id && inForce)
+      .map(({ from, to }) => [from, to]);
+  await world.addLogin(id);
+  const first = await grant(id, 'auditor');
+  const { token } = await world.enrol(email);
+  expect((await world.ask('GET', '/v1/tickets', { token })).status).toBe(200);
+
+  const second = await grant(id, 'auditor', { period: '2023-03-01..2025-03-31' });
+  expect(await periods()).toEqual([['2023-02-28T16:00:00.000Z', '2025-03-31T16:00:00.000Z']]);
+  await post(`/v1/people/${id}/roles/${first.json.id}/revoke`, { reason: 'replaced' });
+  expect(await periods()).toHaveLength(1);
+  await post(`/v1/people/${id}/roles/${second.json.id}/revoke`, { reason: 'the audit is over' });
+  expect(await periods()).toEqual([]);
+});
+
+test('the reset of an authenticator is mailed to its person, once', async () => {
+  const { id, email } = await member();
+  await post(`/v1/people/${id}/reset`, { what: 'totp', reason: 'lost the phone' });
+  const due = await world.store.deliveries.lease(world.clock.now, 1, 100);
+  const notices = due.filter(({ address, event }) => address === email && event === 'account-change');
+  expect(notices).toHaveLength(1);
+  expect(JSON.stringify(notices)).toMatch(/authenticator was reset|身份验证器已重置/);
 });
 
 test('an administrator who resets a second factor cannot sign as the person, nor let the person sign again', async () => {

@@ -11,6 +11,7 @@ import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
+import { auditPeriodField, auditPeriodOf } from '../../audit-grant/api/period.ts';
 import { findPerson } from './find.ts';
 import { roleGrantSchema } from './responses.ts';
 
@@ -19,6 +20,7 @@ const grantBody = z.strictObject({
   role: z.enum(roles),
   from: instant.optional(),
   expiresAt: instant,
+  period: auditPeriodField,
   reason: reasonText,
 });
 const revokeBody = z.strictObject({ reason: reasonText });
@@ -63,7 +65,7 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
     handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { id, customer } = await findPerson(store, scope, c.req.param('id'));
-      const given = await readBody();
+      const { period, ...given } = await readBody();
       if (isCustomerRole(given.role) !== (customer !== undefined))
         throw invalid([
           {
@@ -85,6 +87,7 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
         ]);
       const granted = await notifiedRoles.grant(scope, {
         ...given,
+        ...auditPeriodOf(given.role, period),
         person: id,
         from,
         ...(customer === undefined ? {} : { customer }),

@@ -259,6 +259,13 @@ export const reasonTable: Record<string, Row> = {
       };
     },
   },
+  'POST /v1/keys/:id/rotate': {
+    change: async ({ world, lead, iso }) => {
+      const grant = { role: 'agent', name: 'one', expiresAt: Date.parse(iso(day)) } as const;
+      const { key } = await world.store.keys.create(lead, grant);
+      return { path: `/v1/keys/${key.id}/rotate`, by: 'administrator', fields: {}, stream: `key/${key.id}` };
+    },
+  },
   'DELETE /v1/keys/:id': {
     change: async ({ world, lead, iso }) => {
       const grant = { role: 'agent', name: 'one', expiresAt: Date.parse(iso(day)) } as const;

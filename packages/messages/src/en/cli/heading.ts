@@ -153,6 +153,7 @@ export const heading = {
   'heading.review': 'Review',
   'heading.action': 'Action',
   'heading.email': 'Email',
+  'heading.createdBy': 'Created by',
   'heading.lockedUntil': 'Locked until',
   'heading.signing': 'Signing',
   'heading.prefix': 'Prefix',

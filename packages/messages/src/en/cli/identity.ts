@@ -41,6 +41,8 @@ export const identity = {
   'identity.newPassword': 'New password',
   'identity.repeatPassword': 'Repeat the new password',
   'identity.passwordsDiffer': 'The new passwords differ.',
+  'identity.createdKey': 'API key "{name}" ends with this person. To take it over: perennial key rotate {id}',
+  'identity.personalKey': 'API key "{name}" acts as this person, and ends with them.',
   'identity.passwordChanged': 'Password changed. Your other sessions have ended.',
   'identity.thisSession': 'This session',
   'identity.sessionEnded': 'Session {id} has ended.',

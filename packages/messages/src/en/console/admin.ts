@@ -83,6 +83,14 @@ export const admin = {
 
   'apiKey.create': 'New key',
   'apiKey.revoke': 'Revoke',
+  'apiKey.rotate': 'Rotate a key',
+  'apiKey.rotateHint':
+    'The old secret stops working at once. You get a new one, and become the key’s creator. Enter it in the program that uses the key.',
+  'apiKey.key': 'Key',
+  'apiKey.createdBy': 'Created by',
+  'auditPeriod.from': 'Audit period: first day',
+  'auditPeriod.to': 'Audit period: last day',
+  'auditPeriod.shown': 'Reads the records from {from} to {to}',
   'apiKey.empty': 'No keys',
   'apiKey.shownOnce': 'The secret is shown only once. Save it now:',
   'apiKey.actsAs': 'Acts as person (optional)',

@@ -4,7 +4,10 @@ export const auditGrant = {
   'auditGrant.revoked':
     'Your audit grant was revoked. Ask an administrator or security administrator for a new one.',
   'auditGrant.required':
-    'An auditor needs an active grant. Ask an administrator or security administrator for one (POST /v1/audit-grants).',
+    'You have no audit period yet. Ask an administrator to grant you the role auditor again, with the period.',
+  'auditGrant.periodRequired':
+    'An auditor needs the period whose records they may read, such as 2026 or 2026-03-01..2027-02-28.',
+  'auditGrant.periodUnexpected': 'Only the role auditor has a period. Leave it out.',
   'auditGrant.scope':
     'Your audit grant does not cover {scope}. Ask an administrator or security administrator for one that does.',
   'auditGrant.self': 'You cannot grant audit access to yourself. Ask another administrator.',

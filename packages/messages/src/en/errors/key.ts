@@ -5,6 +5,8 @@ export const key = {
   'key.forYourself': 'You cannot create a key with the role {role} for yourself. Ask someone else.',
   'key.customer': 'The roles customer and customer-owner need a customer. Other roles must not have one.',
   'key.notFound': 'API key {id} does not exist.',
+  'key.ended': 'API key {id} is revoked or expired, so it cannot be rotated. Create a new one.',
+  'key.notRotatable': 'API key {id} is a set-up key or a calendar address, which cannot be rotated.',
   'key.signInRequired': 'An API key cannot do this in a person’s name. Sign in yourself.',
   'key.notAuthorised':
     'An API key cannot do this in a person’s name. Sign in yourself, or ask the customer’s owner to authorise key {id}.',

@@ -35,4 +35,7 @@ export const account = {
   'passwordChanged.subject': 'Your Perennial password was changed',
   'passwordChanged.text':
     'Hello {name},\n\nYour password was changed, and your other sessions were ended.\n\nIf this was not you, contact an administrator at once.',
+  'secondFactorReset.subject': 'Your Perennial authenticator was reset',
+  'secondFactorReset.text':
+    'Hello {name},\n\nAn administrator has reset the second factor of your account. Your authenticator app and passkeys no longer work. Set up an authenticator when you next sign in. You can sign approvals again once a security administrator has confirmed your identity.\n\nIf you did not ask for this, contact a security administrator at once.',
 } as const;

@@ -146,6 +146,8 @@ export const setup = {
   'person.reactivateHint':
     '{name} receives notifications again. Grant their roles afterwards; they are not restored.',
 
+  'person.keys': 'API keys that end with this person',
+  'person.keysHint': 'To keep one working, take it over by rotating it first.',
   'duties.title': 'Hand these over to somebody else',
   'duties.ticket.assigned': 'Assignee of ticket {name}',
   'duties.approval.open': 'Involved in the open approval {name}',

@@ -156,6 +156,7 @@ export const heading = {
   'heading.review': '事后复核',
   'heading.action': '操作',
   'heading.email': '邮箱',
+  'heading.createdBy': '创建人',
   'heading.lockedUntil': '锁定至',
   'heading.signing': '签署权限',
   'heading.prefix': '前缀',

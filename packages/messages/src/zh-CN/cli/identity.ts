@@ -43,6 +43,8 @@ export const identity = {
   'identity.newPassword': '新密码',
   'identity.repeatPassword': '再次输入新密码',
   'identity.passwordsDiffer': '两次输入的新密码不一致。',
+  'identity.createdKey': '停用此人后，API 密钥“{name}”将失效。如需接管，请运行 perennial key rotate {id}',
+  'identity.personalKey': 'API 密钥“{name}”代表此人操作，停用此人后将失效。',
   'identity.passwordChanged': '密码已修改，其他会话已结束。',
   'identity.thisSession': '当前会话',
   'identity.sessionEnded': '会话 {id} 已结束。',

@@ -85,6 +85,13 @@ export const admin = {
 
   'apiKey.create': '新建密钥',
   'apiKey.revoke': '吊销',
+  'apiKey.rotate': '轮换密钥',
+  'apiKey.rotateHint': '原密钥立即失效。您将获得新密钥并成为其创建人，请将新密钥填入使用它的程序。',
+  'apiKey.key': '密钥',
+  'apiKey.createdBy': '创建人',
+  'auditPeriod.from': '审计期间起始日',
+  'auditPeriod.to': '审计期间截止日',
+  'auditPeriod.shown': '可查阅 {from} 至 {to} 的记录',
   'apiKey.empty': '暂无密钥',
   'apiKey.shownOnce': '密钥仅显示这一次，请立即保存：',
   'apiKey.actsAs': '关联人员（可选）',

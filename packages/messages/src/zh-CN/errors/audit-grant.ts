@@ -4,7 +4,9 @@ import type { Translation } from '../../translate.ts';
 export const auditGrant = {
   'auditGrant.expired': '您的审计授权已过期，请向管理员或安全管理员重新申请。',
   'auditGrant.revoked': '您的审计授权已被撤销，请向管理员或安全管理员重新申请。',
-  'auditGrant.required': '审计员须有生效的审计授权，请向管理员或安全管理员申请（POST /v1/audit-grants）。',
+  'auditGrant.required': '尚未为您指定审计期间，请联系管理员重新授予审计员角色并填写期间。',
+  'auditGrant.periodRequired': '请填写审计员可查阅的期间，如 2026 或 2026-03-01..2027-02-28。',
+  'auditGrant.periodUnexpected': '只有审计员角色需要填写期间。',
   'auditGrant.scope':
     '您的审计授权不包含{scope, select, export {导出} other {查阅}}权限，请向管理员或安全管理员申请。',
   'auditGrant.self': '不能为自己授予审计权限，请联系其他管理员。',

@@ -38,4 +38,7 @@ export const account = {
   'passwordChanged.subject': '您的服务平台密码已修改',
   'passwordChanged.text':
     '{name}，您好：\n\n您的密码已修改，其他设备已退出登录。\n\n如非您本人操作，请立即联系管理员。',
+  'secondFactorReset.subject': '您的服务平台身份验证器已重置',
+  'secondFactorReset.text':
+    '{name}，您好：\n\n管理员已重置您账号的两步验证，原有的身份验证器和通行密钥均已失效。下次登录时请重新绑定，经安全管理员核实身份后即可继续签署审批。\n\n如非您本人申请，请立即联系安全管理员。',
 } satisfies Translation<typeof en>;

@@ -146,6 +146,8 @@ export const setup = {
   'person.reactivate': '重新启用',
   'person.reactivateHint': '{name} 将恢复接收通知。原有角色不会自动恢复，请重新授予。',
 
+  'person.keys': '以下 API 密钥将一并失效',
+  'person.keysHint': '如需继续使用，请先轮换密钥，由您接管。',
   'duties.title': '以下事项需要交接',
   'duties.ticket.assigned': '工单 {name} 的处理人',
   'duties.approval.open': '参与未完成的审批 {name}',

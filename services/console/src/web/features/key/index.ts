@@ -1,1 +1,3 @@
+export { auditPeriodFields, auditPeriodIn } from './audit-period.ts';
+export { RotateKey } from './rotate.tsx';
 export { Keys } from './tab.tsx';

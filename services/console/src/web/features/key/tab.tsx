@@ -13,6 +13,8 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Secret } from '../../parts/secret.tsx';
+import { auditPeriodFields, auditPeriodIn } from './audit-period.ts';
+import { RotateKey } from './rotate.tsx';
 
 const keysQuery = queryOptions({
   queryKey: ['admin', 'keys'],
@@ -37,6 +39,9 @@ const Revoke = ({ apiKey: { id, name } }: { apiKey: ApiKey }) => {
   );
 };
 
+const isRotatable = ({ revokedAt, expiresAt, feed, setup }: ApiKey): boolean =>
+  !revokedAt && !feed && !setup && Date.parse(expiresAt) > Date.now();
+
 export const Keys = () => {
   const t = useT();
   const nameOf = useNameOf();
@@ -44,6 +49,7 @@ export const Keys = () => {
   return (
     <Stack>
       <Group justify="flex-end">
+        <RotateKey keys={query.data?.items.filter(isRotatable) ?? []} />
         <DialogButton
           label={t('apiKey.create')}
           variant="filled"
@@ -63,11 +69,13 @@ export const Keys = () => {
                 label: t('common.customer'),
                 when: ({ role }) => roles.some((one) => one === role && isCustomerRole(one)),
               },
+              ...auditPeriodFields(t),
               { kind: 'entry', of: 'people', name: 'person', label: t('apiKey.actsAs'), optional: true },
               { kind: 'instant', name: 'expiresAt', label: t('common.expires') },
             ],
             bodyOf: (values) => ({
               ...given(values, 'name', 'role', 'customer', 'person'),
+              ...auditPeriodIn(values),
               expiresAt: instantOf(values.expiresAt),
             }),
           }}
@@ -85,6 +93,7 @@ export const Keys = () => {
           [t('common.role'), ({ role }) => t(`role.${role}`)],
           [t('common.customer'), ({ customer }) => nameOf('customers', customer)],
           [t('common.person'), ({ person }) => nameOf('people', person)],
+          [t('apiKey.createdBy'), ({ createdBy }) => createdBy?.map((id) => nameOf('people', id)).join(', ')],
           [t('common.expires'), ({ expiresAt }) => <Instant at={expiresAt} />],
           [
             t('common.state'),

@@ -5,13 +5,16 @@ import type { PersonOverview } from '@perennial/client/client';
 import { allRecordTypes } from '@perennial/features/record-types';
 import { setupMessages } from '@perennial/messages/setup';
 import { useQuery } from '@tanstack/react-query';
-import { api, postForm } from '../../api/client.ts';
+import { useState } from 'react';
+import { postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Failed } from '../../parts/state.tsx';
+import { RotateKey } from '../key/index.ts';
+import { handoverQuery } from './queries.ts';
 
 const HandOver = ({ id }: { id: string }) => {
   const t = useT();
@@ -38,10 +41,7 @@ export const Duties = ({ id }: { id: string }) => {
   const s = useMessages(setupMessages);
   const nameOf = useNameOf();
   const locale = useLocale();
-  const { data, error } = useQuery({
-    queryKey: ['admin', 'duties', id],
-    queryFn: ({ signal }) => api.get('/v1/people/{id}/handover', { params: { id }, signal }),
-  });
+  const { data, error } = useQuery(handoverQuery(id));
   if (error) return <Failed error={error} />;
   if (!data?.items.length) return null;
   return (
@@ -62,6 +62,29 @@ export const Duties = ({ id }: { id: string }) => {
   );
 };
 
+/** `Duties` shows the query's error. */
+const OwnKeys = ({ id }: { id: string }) => {
+  const s = useMessages(setupMessages);
+  const keys = useQuery(handoverQuery(id)).data?.keys ?? [];
+  // It stays after the last key is rotated, because its dialog shows the new secret.
+  const [hadKeys, setHadKeys] = useState(false);
+  if (keys.length > 0 && !hadKeys) setHadKeys(true);
+  if (!hadKeys) return null;
+  return (
+    <Alert color="orange" role="note" title={s('person.keys')}>
+      <Stack gap="xs" align="flex-start">
+        <List size="sm">
+          {keys.map((key) => (
+            <List.Item key={key.id}>{key.name}</List.Item>
+          ))}
+        </List>
+        <Text size="sm">{s('person.keysHint')}</Text>
+        <RotateKey keys={keys.filter(({ person }) => person !== id)} />
+      </Stack>
+    </Alert>
+  );
+};
+
 export const Activation = ({ person: { id, name, status } }: { person: PersonOverview }) => {
   const t = useT();
   const s = useMessages(setupMessages);
@@ -73,6 +96,7 @@ export const Activation = ({ person: { id, name, status } }: { person: PersonOve
         <Stack gap="sm">
           <Text size="sm">{s(`person.${action}Hint`, { name })}</Text>
           {action === 'deactivate' ? <Duties id={id} /> : null}
+          {action === 'deactivate' ? <OwnKeys id={id} /> : null}
         </Stack>
       }
       form={{

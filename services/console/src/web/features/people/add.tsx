@@ -9,6 +9,7 @@ import { useMe } from '../../api/me.ts';
 import { languages } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { type Field, given, type Values } from '../../parts/form/fields.ts';
+import { auditPeriodFields, auditPeriodIn } from '../key/index.ts';
 import { createRow, freeId, idField, rowsQuery, updateRow, useRegisterContext } from '../register/index.ts';
 import { dateIn, inOneYear, roleChoices } from './fields.ts';
 import { InvitationLink } from './invitation.tsx';
@@ -62,6 +63,7 @@ export const AddPerson = ({ side, label, firstRole, ...button }: Props) => {
       half,
       when: (values) => !enrolsAlone(values),
     },
+    ...auditPeriodFields(t),
     {
       kind: 'date',
       name: 'date',
@@ -168,7 +170,8 @@ export const AddPerson = ({ side, label, firstRole, ...button }: Props) => {
         ({ roles }) => ({ roles: [...new Set([...roles, 'customer-owner'])] }),
         reason,
       );
-    else if (mayManage) await grantRole(id, { ...given(values, 'role', 'expiresAt'), reason });
+    else if (mayManage)
+      await grantRole(id, { ...given(values, 'role', 'expiresAt'), ...auditPeriodIn(values), reason });
     if (values.group && values.leadsGroup && offersHandover(values))
       await updateRow('groups', values.group, () => ({ lead: id }), reason);
     created.current = undefined;

@@ -16,6 +16,17 @@ export const trainingQuery = (person: string) =>
     queryFn: ({ signal }) => api.get('/v1/training', { query: { person }, signal }),
   });
 
+export const handoverQuery = (id: string) =>
+  queryOptions({
+    queryKey: ['admin', 'duties', id],
+    queryFn: ({ signal }) => api.get('/v1/people/{id}/handover', { params: { id }, signal }),
+  });
+
+export const auditGrantsQuery = queryOptions({
+  queryKey: ['admin', 'audit-grants'],
+  queryFn: ({ signal }) => api.get('/v1/audit-grants', { signal }),
+});
+
 const endOf = (date = ''): string => instantOf(`${date}T23:59`);
 
 type Training = { course?: string; version?: string; date?: string; expiresAt?: string };
@@ -28,12 +39,12 @@ export const recordTraining = (
     body: { person, course, version, date: instantOf(`${date}T00:00`), expiresAt: endOf(expiresAt) },
   });
 
-type Grant = { role?: string; expiresAt?: string; reason?: string };
+type Grant = { role?: string; expiresAt?: string; period?: string; reason?: string };
 
-export const grantRole = (id: string, { role = '', expiresAt, reason }: Grant) =>
+export const grantRole = (id: string, { role = '', expiresAt, period, reason }: Grant) =>
   postForm('/v1/people/{id}/roles', {
     params: { id },
-    body: { role, expiresAt: endOf(expiresAt), reason },
+    body: { role, expiresAt: endOf(expiresAt), period, reason },
   });
 
 export const revokeRole = ({ id }: PersonOverview, grant: RoleGrant, reason?: string) =>

@@ -11,10 +11,25 @@ import { given } from '../../parts/form/fields.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
+import { auditPeriodFields, auditPeriodIn } from '../key/index.ts';
 import { dateIn, inOneYear, roleChoices } from './fields.ts';
-import { grantRole, recordTraining, revokeRole, trainingQuery } from './queries.ts';
+import { auditGrantsQuery, grantRole, recordTraining, revokeRole, trainingQuery } from './queries.ts';
 
 type Props = { person: PersonOverview };
+
+const AuditPeriods = ({ person: { id } }: Props) => {
+  const t = useT();
+  const instant = useInstant();
+  const { data, error } = useQuery({ ...auditGrantsQuery, enabled: useMe().can('auditor.grant') });
+  if (error) return <Failed error={error} />;
+  return data?.items
+    .filter(({ person, inForce }) => person === id && inForce)
+    .map((grant) => (
+      <Text key={grant.id} size="xs" c="dimmed">
+        {t('auditPeriod.shown', { from: instant(grant.from), to: instant(grant.to) })}
+      </Text>
+    ));
+};
 
 export const Roles = ({ person }: Props) => {
   const t = useT();
@@ -59,9 +74,13 @@ export const Roles = ({ person }: Props) => {
                   initially: inOneYear(),
                   half: true,
                 },
+                ...auditPeriodFields(t),
                 reason,
               ],
-              bodyOf: (values) => given(values, 'role', 'expiresAt', 'reason'),
+              bodyOf: (values) => ({
+                ...given(values, 'role', 'expiresAt', 'reason'),
+                ...auditPeriodIn(values),
+              }),
             }}
             send={(body) => grantRole(id, body)}
             changes={[]}
@@ -83,6 +102,7 @@ export const Roles = ({ person }: Props) => {
             <Text size="xs" c="dimmed">
               {s('person.grantedUntil', { time: instant(grant.expiresAt), reason: grant.reason })}
             </Text>
+            {grant.role === 'auditor' ? <AuditPeriods person={person} /> : null}
           </Stack>
           {me.can('person.manage') && me.id !== id ? (
             <DialogButton
