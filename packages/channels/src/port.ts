@@ -32,6 +32,8 @@ export type Message = {
   card?: { url: string; acknowledge?: string };
   /** Set for a member of staff who may not answer on the ticket by mail. */
   readOnly?: true;
+  /** The reply of a member of staff goes to the customer. Otherwise it is an internal note. */
+  takesPublicReply?: true;
   /** The body of a webhook. */
   json?: unknown;
 };

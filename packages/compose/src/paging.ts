@@ -10,16 +10,15 @@ import { reportText, type StaffView, staffText } from './staff-notice.ts';
 export type PageText = NoticeText & { about: string };
 
 /** `headline` is the ticket's title, or the message that caused the page. */
-export const ticketPageText = (headline: string, view: StaffView): PageText => {
+export const ticketPageText = (headline: string, view: StaffView, takesReply: boolean): PageText => {
   const {
     ticket: { no, level },
     locale,
-    readers,
   } = view;
   const s = staffMailMessages(locale);
   const title = oneLine(headline, 120);
   const isP1 = level === 'P1';
-  const news = lines(isP1 ? s('page.p1') : s('page.maybe', { title }), readers && s('page.byReply'));
+  const news = lines(isP1 ? s('page.p1') : s('page.maybe', { title }), takesReply && s('page.byReply'));
   return {
     about: no,
     subject: isP1
@@ -39,6 +38,6 @@ export const triagePageText = (
   return {
     about: t('paging.triage.about'),
     subject: t('paging.triage.subject', { title: oneLine(headline, 120) }),
-    text: `${lines(t('paging.triage.text'), takesReply && staffMailMessages(locale)('page.triageReply'))}\n\n${link}\n`,
+    text: `${lines(t('paging.triage.text'), takesReply && staffMailMessages(locale)('page.byReply'))}\n\n${link}\n`,
   };
 };

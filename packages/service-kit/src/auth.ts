@@ -1,4 +1,5 @@
 /** Authentication: turns an API key or a session into the request's scope. */
+import { listedAt } from '@perennial/domain/access/site-contact';
 import { DomainError } from '@perennial/domain/errors';
 import { isCustomerRole, type Role, type Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
@@ -30,7 +31,7 @@ export type AskingSession = {
   /** The roles that are valid now, with the active one first. */
   roles: readonly Role[];
   isFeeHidden?: true;
-  clerk?: { name: string; email: string; phone?: string };
+  clerk?: { name: string; email: string; phone?: string; sites?: readonly string[] };
   /** Whether the account has a second factor. */
   enrolled: boolean;
   /** The earlier of its idle timeout and its absolute expiry; epoch ms. */
@@ -99,6 +100,7 @@ const ofSession = (session: AskingSession, now: number): Omit<Scope, 'requestId'
     ...(session.customer === undefined ? {} : { customer: session.customer }),
     ...(session.isFeeHidden && { isFeeHidden: true }),
     ...(clerk && { contacts: { email: clerk.email, ...(clerk.phone && { phone: clerk.phone }) } }),
+    ...(clerk && listedAt(clerk)),
     actor: {
       id: person,
       kind: isCustomerRole(role) ? 'customer' : 'person',

@@ -28,11 +28,49 @@ const feeSubjects: readonly ApprovalSubject[] = [
 /** The type of an approved record. An estimate without a price stays visible. */
 export const pricedCustomization = 'priced-customization';
 
+/** A new term of a contract does not compile until it is listed here. Text clauses often name amounts. */
+const readersOfTerms: Record<keyof Contract, 'fee' | 'customer'> = {
+  annualFee: 'fee',
+  instalments: 'fee',
+  paymentSchedule: 'fee',
+  tax: 'fee',
+  paymentDays: 'fee',
+  feeAdjustment: 'fee',
+  credits: 'fee',
+  otherClauses: 'fee',
+  id: 'customer',
+  version: 'customer',
+  customer: 'customer',
+  sites: 'customer',
+  title: 'customer',
+  titleZh: 'customer',
+  from: 'customer',
+  to: 'customer',
+  timeZone: 'customer',
+  periods: 'customer',
+  signaturesOnly: 'customer',
+  unentered: 'customer',
+  matrix: 'customer',
+  levels: 'customer',
+  phases: 'customer',
+  approval: 'customer',
+  autoCloseAfterMs: 'customer',
+  reopenWithinMs: 'customer',
+  notices: 'customer',
+  services: 'customer',
+  availability: 'customer',
+  counterparts: 'customer',
+  changeNotice: 'customer',
+  recovery: 'customer',
+  obligations: 'customer',
+};
+
 export const visibleContract = ({ isFeeHidden }: Scope, contract: Contract): Contract => {
   if (!isFeeHidden) return contract;
-  const { annualFee, instalments, paymentSchedule, tax, paymentDays, feeAdjustment, credits, ...visible } =
-    contract;
-  return visible;
+  const terms = Object.entries(contract).filter(
+    ([name]) => readersOfTerms[name as keyof Contract] === 'customer',
+  );
+  return Object.fromEntries(terms) as Contract;
 };
 
 const isAboutMoney = ({ subject, record }: ApprovalRecord): boolean =>

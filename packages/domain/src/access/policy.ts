@@ -5,6 +5,7 @@ import { isCustomerRole, rolesOf, type Scope } from '../scope/rules.ts';
 import { feeActions } from './fee.ts';
 import { type Action, accessMatrix } from './matrix.ts';
 import { setupKeyActions } from './setup-key.ts';
+import { siteContactActions } from './site-contact.ts';
 
 export type { Action } from './matrix.ts';
 
@@ -14,7 +15,10 @@ export type Owner = { tenant: string; customer?: string };
 type Policy = MongoAbility<[Action, 'record' | (Owner & ForcedSubject<'record'>)], Owner>;
 
 /** What a scope asks by. */
-export type Asker = Pick<Scope, 'tenant' | 'customer' | 'actor' | 'setupKey' | 'channelKey' | 'isFeeHidden'>;
+export type Asker = Pick<
+  Scope,
+  'tenant' | 'customer' | 'actor' | 'setupKey' | 'channelKey' | 'isFeeHidden' | 'siteContact'
+>;
 
 /** A customer's role that names no customer would see everybody's. */
 const isUnbound = ({ customer, actor }: Asker): boolean =>
@@ -28,6 +32,7 @@ const grants = (asker: Asker): Action[] => {
     .filter(({ roles }) => held.some((role) => roles.includes(role)))
     .map(({ action }) => action)
     .filter((action) => !asker.isFeeHidden || !feeActions.includes(action))
+    .filter((action) => !asker.siteContact || siteContactActions.includes(action))
     .filter((action) => !asker.setupKey || setupKeyActions.includes(action));
 };
 
@@ -65,6 +70,7 @@ export const refusalOf = (asker: Asker, action: Action): Message => {
   if (isUnbound(asker)) return msg('auth.roleWithoutCustomer', { action });
   if (asker.channelKey !== undefined) return msg('email.keyOnly');
   if (asker.isFeeHidden && feeActions.includes(action)) return msg('vendor.feeHidden');
+  if (asker.siteContact && !siteContactActions.includes(action)) return msg('auth.siteContact');
   if (asker.setupKey) return msg('auth.setupKey', { action: action.replace(/^command:/, '') });
   const roles = accessMatrix.find((row) => row.action === action)?.roles ?? [];
   const held = rolesOf(asker.actor);

@@ -99,6 +99,7 @@ export const triageReasons = [
   'afterClosing',
   'maybeOutage',
   'otherCustomer',
+  'otherMail',
 ] as const;
 export type TriageReason = (typeof triageReasons)[number];
 
@@ -113,6 +114,8 @@ export type Sender = {
   person?: string;
   /** Set for a contact of one site. */
   site?: string;
+  /** Set if only these sites list them, and not their customer. */
+  sites?: readonly string[];
   email?: string;
   phone?: string;
 };

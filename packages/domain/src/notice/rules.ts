@@ -197,7 +197,3 @@ export const withFollowers = (kind: EventKind, row: NoticeTable[EventKind]): Not
   ...(row.requester === undefined ? {} : { cc: 'email' }),
   ...row,
 });
-
-/** Only a mailed answer to the customer's own words goes to the customer. */
-export const invitesPublicReply = (event: string): boolean =>
-  ['opened', 'message-received', 'page'].includes(event);

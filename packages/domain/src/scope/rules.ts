@@ -35,6 +35,13 @@ export type Actor = {
 export const rolesOf = ({ role, roles: held }: Actor): readonly Role[] =>
   held ?? (role === 'system' ? [] : [role]);
 
+/** The sites that list a contact, and the addresses by which a ticket may name them. */
+export type SiteContact = {
+  sites: readonly string[];
+  email?: string | undefined;
+  phone?: string | undefined;
+};
+
 export type KeyRef = { id: string; name: string };
 
 /**
@@ -52,6 +59,8 @@ export type Scope = {
   isFeeHidden?: true;
   /** Of a caller who signed in with a mailed code alone, and may not be in the register of people. */
   contacts?: { email: string; phone?: string };
+  /** Set for somebody whom only sites list, not their customer; see `access/site-contact.ts`. */
+  siteContact?: SiteContact;
   /** Set for the API key of a mail gateway: the id of its channel. It can only submit mail. */
   channelKey?: string;
   /** Set for an API key that acts as a person or a customer. `authorised`: by the customer's owner, for personal acts. */

@@ -55,7 +55,6 @@ export const searchedFields = [
   'tags',
   'imported',
   'fields',
-  'refiledAs',
 ] as const;
 export type SearchedRecord = Pick<TicketRecord, (typeof searchedFields)[number]> & {
   context?: { dataScope?: string };

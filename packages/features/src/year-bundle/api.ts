@@ -102,7 +102,7 @@ export const routes: Routes = (app, deps) => {
         fileOf('proofs.json', JSON.stringify(proofs)),
         ...(await readableFiles({ tenant, customer, period })),
       ];
-      const refiled = await store.tickets.refiled(tenant);
+      const refiled = await store.tickets.staffOnly(tenant);
       return sendBundle(
         c,
         deps,

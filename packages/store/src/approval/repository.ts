@@ -4,7 +4,7 @@ import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
 import { inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
-import { notOfMisfiled } from '../ticket/refiled.ts';
+import { notOfMisfiled } from '../ticket/readers.ts';
 import { completeDraft } from './complete.ts';
 import { flushApproval } from './flush.ts';
 import type { ApprovalRepository } from './port.ts';

@@ -2,7 +2,7 @@ import { shownValues } from '@perennial/domain/audit/personal';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
 import type { AuditRepository } from '../ports.ts';
-import { refiledTickets } from '../ticket/refiled.ts';
+import { staffOnlyTickets } from '../ticket/readers.ts';
 import { ofTenant } from './marker.ts';
 import { numberOf, placeOf } from './place.ts';
 
@@ -31,7 +31,7 @@ export const listEvents =
       .sort({ place: 1 })
       .limit(limit + 1)
       .toArray();
-    const refiled = customer === undefined ? undefined : await refiledTickets(rows, tenant);
+    const refiled = customer === undefined ? undefined : await staffOnlyTickets(rows, tenant);
     return pageOf(
       found,
       limit,

@@ -1,10 +1,12 @@
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import { type Cause, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor } from '../core/cursor.ts';
 import { failRow } from '../core/queue.ts';
+import { atOwnSites } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import type { Session } from '../core/transaction.ts';
 import { isAddressed } from '../delivery/notify.ts';
@@ -13,6 +15,13 @@ import { setJobDue, syncJob } from '../job/write.ts';
 import { numberAllocator } from '../ticket/number.ts';
 import type { ChangeNoticeRepository } from './port.ts';
 import { nextOf, noticeKey, numberOf, rowOfNotice, subjectKey } from './row.ts';
+
+const readable = (scope: Scope, no: string): object => ({
+  tenant: scope.tenant,
+  number: numberOf(no),
+  ...(scope.customer !== undefined && { customer: scope.customer }),
+  ...atOwnSites(scope, 'notice.sites'),
+});
 
 export const changeNoticeRepository = (store: StoreContext): ChangeNoticeRepository => {
   const { rows, transact, now } = store;
@@ -54,10 +63,7 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         .filter((notice) => customer === undefined || notice.customer === customer)
         .toSorted((a, b) => a.sentAt - b.sentAt);
     },
-    async get({ tenant, customer }, no) {
-      const row = await rows.changeNotices.findOne({ tenant, number: numberOf(no) });
-      return row && (customer === undefined || row.customer === customer) ? row.notice : undefined;
-    },
+    get: async (scope, no) => (await rows.changeNotices.findOne(readable(scope, no)))?.notice,
     async list(scope, { silent, limit, cursor, ...filter }) {
       const { tenant } = scope;
       const customer = scope.customer ?? filter.customer;
@@ -67,6 +73,7 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         filter: {
           tenant,
           ...(customer === undefined ? {} : { customer }),
+          ...atOwnSites(scope, 'notice.sites'),
           ...(silent
             ? { 'notice.acknowledged': { $exists: false }, 'notice.calledOff': { $exists: false } }
             : {}),
@@ -80,11 +87,8 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
     },
     acknowledge: (scope, no, { at, note }) =>
       transact(async (session) => {
-        const row = await rows.changeNotices.findOne(
-          { tenant: scope.tenant, number: numberOf(no) },
-          { session },
-        );
-        if (!row || (scope.customer !== undefined && row.customer !== scope.customer)) return undefined;
+        const row = await rows.changeNotices.findOne(readable(scope, no), { session });
+        if (!row) return undefined;
         if (row.notice.acknowledged) return row.notice;
         // A key that the vendor issued does not show that the customer's person has seen it.
         const by =

@@ -9,7 +9,7 @@ import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
-import { inPeriod, positionAt, reach } from '../core/reach.ts';
+import { atOwnSites, inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { numberAllocator } from '../ticket/number.ts';
@@ -66,7 +66,10 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
       }),
     async get(scope, no) {
       const { tenant, customer } = scope;
-      const row = await rows.changeRecords.findOne({ _id: changeKey(tenant, no) });
+      const row = await rows.changeRecords.findOne({
+        _id: changeKey(tenant, no),
+        ...atOwnSites(scope, 'record.sites'),
+      });
       const own = row && (customer === undefined || row.customer === customer);
       return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
     },
@@ -100,6 +103,7 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
       return readPage(rows.changeRecords, {
         filter: {
           ...own,
+          ...atOwnSites(scope, 'record.sites'),
           ...(state === undefined ? {} : { state }),
           ...(kind === undefined ? {} : { kind }),
           ...(customer === undefined ? {} : { customer }),

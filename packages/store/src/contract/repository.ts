@@ -1,4 +1,5 @@
 import { overlapsPeriod } from '@perennial/domain/access/period';
+import { readsAnySite } from '@perennial/domain/access/site-contact';
 import type { Contract } from '@perennial/domain/contract/schema';
 import { contractsAtSites } from '@perennial/domain/contract/sites';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
@@ -26,7 +27,9 @@ const isOwn = (scope: Scope, row: { customer: string }): boolean =>
 
 /** For an auditor, a contract whose days and period have one in common. */
 const isReadable = (scope: Scope, contract: Contract): boolean =>
-  isOwn(scope, contract) && overlapsPeriod(scope, startOf(contract), endOf(contract));
+  isOwn(scope, contract) &&
+  (!contract.sites || readsAnySite(scope, contract.sites)) &&
+  overlapsPeriod(scope, startOf(contract), endOf(contract));
 
 const visible = (scope: Scope, row: ContractRow | null | undefined): ContractRow | undefined =>
   row && isReadable(scope, row.contract) ? row : undefined;

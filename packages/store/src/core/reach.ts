@@ -12,6 +12,11 @@ export const reach = (scope: Scope, action: Action): Owner | undefined => {
   return reachOf(scope, action);
 };
 
+/** Leaves a site's contact the records whose site, or one of whose sites, lists them. Empty for everybody else. */
+export const atOwnSites = ({ siteContact }: Pick<Scope, 'siteContact'>, path: string): object =>
+  // Negated twice, so that it does not replace a filter of the same path.
+  siteContact ? { $nor: [{ [path]: { $nin: siteContact.sites } }] } : {};
+
 /** An instant as a sort key. Fifteen digits last beyond the year 30000. */
 export const positionAt = (at: number): string => String(Math.max(at, 0)).padStart(15, '0');
 

@@ -1,15 +1,17 @@
 /** What a ticket's events say of breaches that a contract may grant credits for. Pure. */
+
 import type { JsonValue, TicketEvent } from '@perennial/domain/audit/rules';
 import type { BreachFact } from '@perennial/domain/credit/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { levels } from '@perennial/domain/ticket/rules';
+import { withdrawalActor } from '@perennial/domain/ticket-import/rules';
 
 export type BreachChange =
   | { kind: 'breached'; seq: number; fact: BreachFact }
   /** The last breach of this clock does not count any more. */
   | { kind: 'withdrawn'; clock: string; at: number }
-  /** None of the ticket's breaches counts any more. Its replacement has its own. */
-  | { kind: 'refiled'; at: number }
+  /** None of the ticket's breaches counts any more. */
+  | { kind: 'voided'; at: number }
   /** The clock has stopped: how late it was is final. */
   | { kind: 'stopped'; clock: string; dueAt: number; overrunMs: number; lateMs?: number };
 
@@ -34,14 +36,13 @@ const lateStops = (record: TicketRecord, events: TicketEvent[]): BreachChange[] 
   });
 };
 
-const refiling = ({ refiledAs }: TicketRecord, events: TicketEvent[]): BreachChange[] =>
-  events.flatMap(({ kind, notedAt }) =>
-    refiledAs && kind === 'cancelled' ? { kind: 'refiled', at: notedAt } : [],
-  );
+/** Whether these events leave the ticket to staff alone, by refiling it or by withdrawing its import. */
+export const voidsTicket = ({ refiledAs }: TicketRecord, events: TicketEvent[]): boolean =>
+  events.some(({ kind, actor }) => kind === 'cancelled' && (refiledAs || actor.id === withdrawalActor.id));
 
 /** Most flushes have nothing to do with breaches; those are told without asking the store. */
 export const speaksOfBreaches = (record: TicketRecord, events: TicketEvent[]): boolean =>
-  events.some(isPromise) || lateStops(record, events).length > 0 || refiling(record, events).length > 0;
+  events.some(isPromise) || lateStops(record, events).length > 0;
 
 const text = (value: JsonValue | undefined): string => {
   if (typeof value !== 'string') throw new TypeError('an event of a breach does not name its clock');
@@ -85,7 +86,6 @@ export const breachChanges = (
           : { kind: 'withdrawn', clock: text(event.data.clock), at: event.notedAt },
     ),
   ...lateStops(record, events),
-  ...refiling(record, events),
 ];
 
 type Row = { fact: BreachFact; seq: number };
@@ -105,7 +105,7 @@ export const afterChange = <R extends Row>(
 ): R[] => {
   if (change.kind === 'breached')
     return rows.some((r) => r.fact.id === change.fact.id) ? rows : [...rows, rowOf(change.fact, change.seq)];
-  if (change.kind === 'refiled')
+  if (change.kind === 'voided')
     return rows.map((r) =>
       r.fact.withdrawnAt === undefined ? { ...r, fact: { ...r.fact, withdrawnAt: change.at } } : r,
     );

@@ -8,7 +8,7 @@ import { positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import type { CreditRepository } from '../ports.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
-import { refiledTickets } from '../ticket/refiled.ts';
+import { staffOnlyTickets } from '../ticket/readers.ts';
 import { decideCredit } from './decide.ts';
 import { creditKey, recordOf } from './row.ts';
 import type { CreditRow } from './stored.ts';
@@ -34,14 +34,14 @@ const betweenPositions = ({ period }: Scope, before: string | undefined) => {
   return { $gte: positionAt(period.from), $lt: before !== undefined && before < end ? before : end };
 };
 
-/** A customer sees a refiled ticket's credit only if it had been agreed, because its reversal is on their account. */
+/** A void ticket's credit is shown to its customer only if it had been agreed, because its reversal is on their account. */
 const withoutRefiled = async (
   { rows }: StoreContext,
   { tenant, customer }: Scope,
 ): Promise<mongo.Filter<CreditRow>> =>
   customer === undefined
     ? {}
-    : { $nor: [{ state: 'void', ticket: { $in: [...(await refiledTickets(rows, tenant))] } }] };
+    : { $nor: [{ state: 'void', ticket: { $in: [...(await staffOnlyTickets(rows, tenant))] } }] };
 
 export const creditRepository = (store: StoreContext, contractOf: KnownContracts): CreditRepository => ({
   async list(scope, { contract, period, state, limit, cursor }) {

@@ -1,25 +1,63 @@
 /** Breaches and their withdrawals become credits in the transaction of the flush that writes them. */
+
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { TicketFlush } from '../ports.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
+import { withDuplicates } from '../ticket/readers.ts';
+import { ticketKey } from '../ticket/row.ts';
 import { creditEntry } from './audit-entry.ts';
-import { afterChange, breachChanges, speaksOfBreaches } from './facts.ts';
+import { afterChange, breachChanges, speaksOfBreaches, voidsTicket } from './facts.ts';
 import { recompute, type Year } from './recompute.ts';
 import { breachRow } from './row.ts';
 import type { BreachRow } from './stored.ts';
 
-/** A flush with those of its events that were not written before. */
-export type News = { flush: TicketFlush; missing: TicketFlush['events'] };
+/** A flush with those of its events that were not written before. `isVoid` withdraws all of the ticket's breaches. */
+export type News = { flush: TicketFlush; missing: TicketFlush['events']; isVoid?: true };
+
+/** Withdraws the breaches of these tickets, in the name of that run. */
+export const voiding = async (
+  { rows }: StoreContext,
+  tenant: string,
+  numbers: Iterable<string>,
+  runId: string,
+): Promise<News[]> => {
+  const filter = { _id: { $in: [...numbers].map((no) => ticketKey(tenant, no)) } };
+  const found = [
+    ...(await rows.tickets.find(filter).toArray()),
+    ...(await rows.archive.find(filter).toArray()),
+  ];
+  return found.map(({ _id, record }) => ({
+    flush: { workflowId: `ticket/${_id}`, runId, record, events: [], archive: false },
+    missing: [],
+    isVoid: true,
+  }));
+};
+
+/** A ticket that becomes void takes its duplicates along. */
+const withVoided = async (store: StoreContext, news: News[]): Promise<News[]> => {
+  const all: News[] = [];
+  for (const one of news) {
+    const { record, runId } = one.flush;
+    if (!voidsTicket(record, one.missing)) all.push(one);
+    else {
+      const duplicates = await withDuplicates(store.rows, record.tenant, record.mergedFrom ?? []);
+      all.push({ ...one, isVoid: true }, ...(await voiding(store, record.tenant, duplicates, runId)));
+    }
+  }
+  return all;
+};
 
 /**
  * Flushes that may change a credit. Of a contract without credit clauses there are none, unless an earlier version of
  * it had some: a breach it granted a credit for may be withdrawn later.
  */
 const relevant = async (news: News[], contractOf: KnownContracts) => {
-  const speaking = news.filter(({ flush, missing }) => speaksOfBreaches(flush.record, missing));
+  const speaking = news.filter(
+    ({ flush, missing, isVoid }) => isVoid || speaksOfBreaches(flush.record, missing),
+  );
   if (speaking.length === 0) return [];
   const known = await contractOf(speaking.map(({ flush }) => flush.record));
   return speaking.flatMap((one) => {
@@ -49,14 +87,16 @@ export const takeBreaches = async (
   news: News[],
   contractOf: KnownContracts,
 ): Promise<Entry[]> => {
-  const work = await relevant(news, contractOf);
+  const work = await relevant(await withVoided(store, news), contractOf);
   const years = new Map<string, { of: Year; changed: Changed[]; flush: TicketFlush }>();
-  for (const { flush, missing, contract } of work) {
+  for (const { flush, missing, contract, isVoid } of work) {
     const { record, workflowId } = flush;
     const { tenant, no: ticket } = record;
     const before = await store.rows.breaches.find({ tenant, ticket }, { session }).toArray();
     const rowOf = breachRow(record, contract);
-    const after = breachChanges(record, missing, workflowId)
+    const changes = breachChanges(record, missing, workflowId);
+    if (isVoid) changes.push({ kind: 'voided', at: missing.at(-1)?.notedAt ?? store.now() });
+    const after = changes
       .filter((change) => change.kind !== 'breached' || contract.credits)
       .reduce((rows, change) => afterChange(rows, change, rowOf), before);
     for (const row of after.filter((r) => !before.includes(r))) {

@@ -1,10 +1,13 @@
 /** Tests a recipient's access as a delivery is sent, which may be days after it was queued. */
-import { addressOn, isPersonalChannel } from '@perennial/domain/notice/channel';
-import { customerAudiences } from '@perennial/domain/notice/rules';
+
+import { isDeepStrictEqual } from 'node:util';
+import { addressOn } from '@perennial/domain/notice/channel';
+import { customerAudiences, type NoticeChannel } from '@perennial/domain/notice/rules';
 import { contactsToNotify, hasLeft, knownContacts, sameAddress } from '@perennial/domain/notice/subscribers';
 import type { CurrentPerson } from '@perennial/domain/people/current';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { encodeCursor } from '../core/cursor.ts';
 import { everyItem } from '../every-item.ts';
 import type { PlatformStore } from '../ports.ts';
 import { contactRowsOf } from './contact-rows.ts';
@@ -98,10 +101,11 @@ const isStillRecipient = (
   return requiredRoles.length === 0 || requiredRoles.some((role) => person.roles.includes(role));
 };
 
-export const mayReceive = async (store: AccessStore, delivery: Delivery): Promise<boolean> => {
-  const { tenant, event, audience, recipient, ticket: about } = delivery;
-  if (!isPersonalChannel(delivery.channel) || securityNotices.includes(event)) return true;
-  const scope = vendorOf({ tenant, requestId: 'delivery-access' });
+type ReaderTest = (store: AccessStore, scope: Scope, delivery: Delivery) => Promise<boolean>;
+
+const asPerson: ReaderTest = async (store, scope, delivery) => {
+  const { event, audience, recipient, ticket: about } = delivery;
+  if (securityNotices.includes(event)) return true;
   const ticket = await store.tickets.get(scope, about);
   if (ticket && customerAudiences.has(audience)) return followsTicket(store, scope, delivery, ticket.record);
   const [person] = await store.registers.people(scope, { ids: [recipient] });
@@ -111,3 +115,36 @@ export const mayReceive = async (store: AccessStore, delivery: Delivery): Promis
   if (person.customer !== undefined) return isVisibleToCustomer(store, scope, ticket.record);
   return (await store.registers.ticketStaff(scope, [recipient])).has(recipient);
 };
+
+/** A customer's webhook gets an event only as that customer reads it now, whoever it was composed for. */
+const asWebhook: ReaderTest = async ({ registers, tickets }, scope, { address, ticket, seq, payload }) => {
+  const customer = (await registers.get(scope, 'webhooks', address))?.customer;
+  if (customer === undefined) return true;
+  const [event] = (
+    await tickets.timeline({ ...scope, customer }, ticket, { limit: 1, cursor: encodeCursor(seq - 1) })
+  ).items;
+  return event?.seq === seq && isDeepStrictEqual(Object(payload.json).data?.event, event.data);
+};
+
+/** A robot posts in a group of the vendor's own staff. */
+const asStaffGroup: ReaderTest = async () => true;
+
+/** A new channel does not compile until it names its reader here. */
+const readerOf: Record<NoticeChannel, ReaderTest> = {
+  'email': asPerson,
+  'sms': asPerson,
+  'voice': asPerson,
+  'wecom': asPerson,
+  'wecom-kf': asPerson,
+  'webhook': asWebhook,
+  'wecom-robot': asStaffGroup,
+  'dingtalk-robot': asStaffGroup,
+  'feishu-robot': asStaffGroup,
+};
+
+export const mayReceive = (store: AccessStore, delivery: Delivery): Promise<boolean> =>
+  readerOf[delivery.channel](
+    store,
+    vendorOf({ tenant: delivery.tenant, requestId: 'delivery-access' }),
+    delivery,
+  );

@@ -74,6 +74,8 @@ export type Delivery = Traced & {
     /** A page of the console. Its URL is appended to the text when that is sent. */
     path?: string;
     readOnly?: true;
+    /** The reply of a member of staff goes to the customer. */
+    takesPublicReply?: true;
     json?: unknown;
     attachments?: MessageAttachment[];
     calendar?: Invitation;
@@ -136,6 +138,8 @@ export interface DeliveryRepository {
   ): Promise<DeliveryState | undefined>;
   /** Newest first. */
   list(scope: Scope, filter: DeliveryFilter): Promise<Page<Delivery>>;
+  /** The mails to a customer's people since then that were about no ticket. */
+  otherMails(tenant: string, customer: string, since: number): Promise<Delivery[]>;
   /** The number of held deliveries of each customer. */
   countHeld(scope: Scope): Promise<Map<string, number>>;
   /** Ends a customer's hold. The deliveries that are `kept` stay held, and can be replayed one by one. */

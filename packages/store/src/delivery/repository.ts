@@ -43,6 +43,11 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
     },
     fallBack: fallBack(context),
     list: listDeliveries(context),
+    otherMails: (tenant, customer, since) =>
+      context.rows.deliveries
+        .find({ tenant, createdAt: { $gte: since }, customer, channel: 'email', ticket: { $not: /^T-\d+$/ } })
+        .map(deliveryOf)
+        .toArray(),
     ...replays(context),
     ...releases(context),
   };

@@ -115,7 +115,8 @@ const count = (
 
 const follow = async (book: Book, share: Share, { calendars }: Deps): Promise<void> => {
   const { record, held, asked, exempt } = share;
-  if (record.state === 'cancelled') return giveBack(book, share);
+  // A refiled ticket also returns what it drew when it was closed.
+  if (record.state === 'cancelled') return (record.refiledAs ? leave : giveBack)(book, share);
   const moves = held && (exempt || (asked && held.row.service !== asked.service));
   if (moves) leave(book, share);
   const now = held && !moves ? held : asked && { ticket: record, use: asked, row: undefined };

@@ -53,7 +53,7 @@ export const clerkRepository = (context: StoreContext): ClerkRepository => {
       const listed = await Promise.all(senders.map(({ customer }) => listedOwners(rows, tenant, customer)));
       const owners = listed.flat().map(({ id }) => id);
       if (await isBarred(context, tenant, email, owners)) return [];
-      return senders.map(({ customer, person, name, phone }): Clerk => {
+      return senders.map(({ customer, person, name, phone, sites }): Clerk => {
         const id = person ?? `contact-${sha256(`${tenant}/${customer}/${email}`).slice(0, 12)}`;
         return {
           tenant,
@@ -62,6 +62,7 @@ export const clerkRepository = (context: StoreContext): ClerkRepository => {
           name,
           email,
           ...(phone && { phone }),
+          ...(sites && { sites }),
           ...(owners.includes(id) && { seesFee: true }),
         };
       });

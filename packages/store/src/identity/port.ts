@@ -70,6 +70,8 @@ export type Clerk = {
   name: string;
   email: string;
   phone?: string;
+  /** Set if only these sites list them. */
+  sites?: readonly string[];
   /** An owner who has not enrolled sees the fee, but has no other right of that role. */
   seesFee?: true;
 };

@@ -84,17 +84,24 @@ export const listedSenders = async (
       ({ customer }) => !people.some((one) => one.customer === customer && !active.includes(one)),
     ),
   ];
-  const senders = [...Map.groupBy(all, (one) => one.customer).values()].flatMap(([first, ...others]) => {
-    if (!first) return [];
-    // A person's own entry comes first; a contact entry may add the other address.
-    const { site: _, ...sender }: Sender = Object.assign(
-      {},
-      ...others.filter(({ name }) => name === first.name),
-      first,
-    );
-    const [site, ...more] = new Set([first, ...others].flatMap((one) => one.site ?? []));
-    return [site === undefined || more.length > 0 ? sender : { ...sender, site }];
-  });
+  const senders = [...Map.groupBy(all, (one) => one.customer).values()].flatMap(
+    ([first, ...others]): Sender | [] => {
+      if (!first) return [];
+      // A person's own entry comes first; a contact entry may add the other address.
+      const { site: _, ...sender }: Sender = Object.assign(
+        {},
+        ...others.filter(({ name }) => name === first.name),
+        first,
+      );
+      const entries = [first, ...others];
+      const sites = [...new Set(entries.flatMap((one) => one.site ?? []))];
+      return {
+        ...sender,
+        ...(sites.length === 1 && { site: sites[0] }),
+        ...(entries.every((one) => one.site !== undefined) && { sites }),
+      };
+    },
+  );
   const staff = active.find((person) => person.customer === undefined);
   const isFormerStaff =
     !staff && senders.length === 0 && people.some(({ customer }) => customer === undefined);

@@ -23,13 +23,13 @@ import { pageOf, pairCursor } from '../core/cursor.ts';
 import { containing, type LookupQuery } from '../core/lookup.ts';
 import { guarded } from '../core/outage.ts';
 import type { Page } from '../core/page.ts';
-import { reach } from '../core/reach.ts';
+import { atOwnSites, reach } from '../core/reach.ts';
 import type { Session } from '../core/transaction.ts';
 import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { syncRecordJobs } from '../job/write.ts';
 import { numberAllocator } from '../ticket/number.ts';
-import { misfiledTickets } from '../ticket/refiled.ts';
+import { misfiledTickets } from '../ticket/readers.ts';
 import { modelsOn } from './model.ts';
 import { type RecordRow, sortPathOf } from './row.ts';
 
@@ -76,8 +76,9 @@ const recordRepository = <R extends StoredRecord>(
   const sortPath = sortPathOf(type);
   const [order, beyond] = type.newestFirst ? ([-1, '$lt'] as const) : ([1, '$gt'] as const);
 
-  const scoped = async ({ tenant, customer }: Pick<Scope, 'tenant' | 'customer'>) => ({
+  const scoped = async (scope: Scope, { tenant, customer }: Pick<Scope, 'tenant' | 'customer'> = scope) => ({
     tenant,
+    ...atOwnSites(scope, `${name}.site`),
     ...(customer !== undefined && { [`${name}.${customerPath}`]: customer }),
     ...(type.isPartOfTicket && {
       [`${name}.ticket`]: { $nin: await misfiledTickets(rows, { tenant, customer }) },
@@ -116,7 +117,7 @@ const recordRepository = <R extends StoredRecord>(
     const owner = reach(scope, type.permissions.read);
     if (!owner) return [];
     const found = await (await model())
-      .find({ ...filter, ...(await scoped(owner)) })
+      .find({ ...filter, ...(await scoped(scope, owner)) })
       .sort(limit === 0 ? {} : { [sortPath]: -1, _id: -1 })
       .limit(limit)
       .lean();
@@ -166,7 +167,7 @@ const recordRepository = <R extends StoredRecord>(
               { [sortPath]: after[0], _id: { [beyond]: after[1] } },
             ],
           }),
-          ...(await scoped(owner)),
+          ...(await scoped(scope, owner)),
         })
         .sort({ [sortPath]: order, _id: order })
         .limit(limit === undefined ? 0 : limit + 1)

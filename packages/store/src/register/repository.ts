@@ -1,3 +1,4 @@
+import { readsAnySite } from '@perennial/domain/access/site-contact';
 import { builtInRow, builtInRows } from '@perennial/domain/register/built-in';
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -6,6 +7,7 @@ import { rowsById, sharedRead } from '../core/batch.ts';
 import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { pageOf, textCursor } from '../core/cursor.ts';
+import { atOwnSites } from '../core/reach.ts';
 import type { RegisterRepository } from '../ports.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import { withoutSecret } from '../webhook/sealed.ts';
@@ -37,7 +39,9 @@ const forCustomers: Record<RegisterName, 'own' | 'all' | 'none'> = {
 const visible = (scope: Scope, register: RegisterName, row: Rows['registers']): boolean => {
   if (scope.customer === undefined) return true;
   const rule = forCustomers[register];
-  return rule === 'all' || (rule === 'own' && row.customer === scope.customer);
+  const site = register === 'sites' ? row.id : row.site;
+  const isAtOwnSite = register === 'customers' || readsAnySite(scope, site ? [site] : []);
+  return rule === 'all' || (rule === 'own' && row.customer === scope.customer && isAtOwnSite);
 };
 
 /** Rows were parsed when they were put; parsing again turns what is stored into the type it had. */
@@ -96,6 +100,9 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
           ...(after === undefined ? {} : { id: { $gt: after } }),
           ...(customer === undefined ? {} : { customer }),
           ...(where?.site === undefined ? {} : { site: where.site }),
+          ...(own !== undefined &&
+            register !== 'customers' &&
+            atOwnSites(scope, register === 'sites' ? 'id' : 'site')),
         },
         limit,
       });

@@ -10,8 +10,8 @@ import { columnOf, duesIn, pageSize, wordAt } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import { ticketNo } from '../ticket/number.ts';
+import { staffOnlyTickets } from '../ticket/readers.ts';
 import type { DueCount, DueRange } from './port.ts';
-import { uncountedTickets } from './uncounted.ts';
 
 type Whose = Pick<DueCount, 'customer' | 'module' | 'group'>;
 type Told = { number: number; record: Whose & Pick<TicketRecord, 'clocks' | 'sources'> };
@@ -73,7 +73,7 @@ export const dueCounts = async (
     .project<Told>(told)
     .toArray();
   const { add, counts } = tally(range);
-  const uncounted = await uncountedTickets(rows, tenant);
+  const uncounted = await staffOnlyTickets(rows, tenant);
   const seen = new Set(open.map(({ number }) => number));
   const { from = 0, to = Number.MAX_SAFE_INTEGER } = narrowedTo(scope, { to: range.bounds.at(-1) });
   // Read last, so that what is archived between the two looks is found in both, and counts once.

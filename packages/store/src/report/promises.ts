@@ -7,9 +7,9 @@ import { readPromises } from '../archive-index/promises.ts';
 import { type ArchiveIndexRow, columnOf, pageSize, withoutReported, wordAt } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
 import { ticketNo } from '../ticket/number.ts';
+import { staffOnlyTickets } from '../ticket/readers.ts';
 import { reportedModule, type TicketRow } from '../ticket/row.ts';
 import type { FigureRange } from './port.ts';
-import { uncountedTickets } from './uncounted.ts';
 
 export type Query = {
   tenant: string;
@@ -60,7 +60,7 @@ export const promisedBy = async (
   }
   for (const { number, openedAt, ...words } of open)
     if (isWithin(openedAt, opened) && meets(words, tests)) found.set(number, words.promises);
-  const uncounted = await uncountedTickets(rows, tenant);
+  const uncounted = await staffOnlyTickets(rows, tenant);
   if (uncounted.size === 0) return found;
   return new Map([...found].filter(([number]) => !uncounted.has(ticketNo(number))));
 };

@@ -6,7 +6,7 @@ import { type TicketHappening, ticketFact } from '@perennial/domain/quarterly-re
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Rating } from '@perennial/domain/ticket/satisfaction';
 import type { Collections } from '../core/collections.ts';
-import { notRefiled } from '../ticket/refiled.ts';
+import { notRefiled } from '../ticket/readers.ts';
 import { ticketKey } from '../ticket/row.ts';
 
 type Owner = { tenant: string; customer?: string };

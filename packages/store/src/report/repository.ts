@@ -7,7 +7,7 @@ import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import type { ReportRepository } from '../ports.ts';
 import { ticketNo } from '../ticket/number.ts';
-import { notRefiled } from '../ticket/refiled.ts';
+import { notRefiled } from '../ticket/readers.ts';
 import { ticketKey } from '../ticket/row.ts';
 import { dueCounts } from './due.ts';
 import { countsOf, promisedBy, queryOf } from './promises.ts';

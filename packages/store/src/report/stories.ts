@@ -10,9 +10,9 @@ import { pageSize } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import { ticketNo } from '../ticket/number.ts';
+import { staffOnlyTickets } from '../ticket/readers.ts';
 import { ticketKey } from '../ticket/row.ts';
 import type { StoryRange, TicketStory } from './port.ts';
-import { uncountedTickets } from './uncounted.ts';
 
 /** What reports are made of: whole records are more than anybody waits for. */
 const told = {
@@ -91,7 +91,7 @@ export async function* storyBatches<More extends keyof TicketRecord = never>(
     ...Object.fromEntries(more.map((field) => [`record.${field}`, 1])),
   };
   const numbers = await numbersOf(rows, scope, range);
-  const uncounted = await uncountedTickets(rows, scope.tenant);
+  const uncounted = await staffOnlyTickets(rows, scope.tenant);
   const read = async (first: number) => {
     const _id = {
       $in: numbers.slice(first, first + together).map((number) => ticketKey(scope.tenant, ticketNo(number))),

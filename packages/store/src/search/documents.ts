@@ -84,7 +84,7 @@ const readTickets = async (
         kind: 'ticket',
         no: record.no,
         title: record.title,
-        customer: record.refiledAs ? '' : customer,
+        customer,
         openedAt,
         state: state === 'resolved' || state === 'closed' ? 'solved' : 'open',
         numbers: [

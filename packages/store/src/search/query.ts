@@ -4,6 +4,7 @@ import { simplify } from '@perennial/domain/search/simplify';
 import { type Matcher, matcherOf } from '@perennial/domain/search/snippet';
 import { synonymsIn } from '@perennial/domain/search/synonyms';
 import type { Collections } from '../core/collections.ts';
+import { hiddenFrom } from '../ticket/readers.ts';
 import { keyOf, readDocuments, refOf } from './documents.ts';
 import type { SearchHit, SearchQuery, SearchRepository } from './port.ts';
 import { bucketOf, hashOf } from './postings.ts';
@@ -32,6 +33,7 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
     query: SearchQuery,
     clauses: Clause[],
     reader: Reader,
+    unreadable: ReadonlySet<string>,
   ): Promise<Ranking> => {
     const { tenant } = scope;
     // The queue is read first: a change that leaves it meanwhile is in the segments.
@@ -50,10 +52,9 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
     const tables = [...(await stored.tables(tenant, segments)), unindexed.table];
     const outdated = outdatedIn(tables);
     const { exclude } = query;
-    const excluded =
-      exclude === undefined
-        ? []
-        : [keyOf({ kind: 'ticket', no: exclude }), keyOf({ kind: 'article', no: exclude })];
+    const excluded = [...unreadable].map((no) => keyOf({ kind: 'ticket', no }));
+    if (exclude !== undefined)
+      excluded.push(keyOf({ kind: 'ticket', no: exclude }), keyOf({ kind: 'article', no: exclude }));
     const visible = tables
       .map((table, i) => {
         const hidden = [...(outdated[i] ?? []), ...excluded.flatMap((key) => positionIn(table, key) ?? [])];
@@ -101,7 +102,8 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
     const clauses = withAlternatives(clausesOf(query.q), [...synonymsIn(query.q, groups), ...names]);
     if (clauses.length === 0) return [];
     const reader = readerOf(scope, query);
-    const { keys, weights } = await rankCurrent(scope, query, clauses, reader);
+    const unreadable = reader.tickets ? await hiddenFrom(rows, scope) : new Set<string>();
+    const { keys, weights } = await rankCurrent(scope, query, clauses, reader, unreadable);
     const matcher = matcherOf(clauses, weights, simplify);
     const hits: SearchHit[] = [];
     for (let from = 0; from < keys.length && hits.length < query.limit; from += query.limit) {

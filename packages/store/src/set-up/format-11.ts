@@ -1,7 +1,10 @@
 /** The steps from any earlier format to format 11. Each can be repeated. */
+
 import type { StoreContext } from '../core/context.ts';
+import { withdrawStaffOnly } from '../credit/withdraw-staff-only.ts';
 import { keepFormerDefaults } from './former-defaults.ts';
 
 export const migrateToFormat11 = async (context: StoreContext): Promise<void> => {
   await keepFormerDefaults(context);
+  await withdrawStaffOnly(context);
 };

@@ -54,10 +54,6 @@ export const setUp = async (uri: string, context: StoreContext): Promise<void> =
     await restartSweeps(context);
     await linkOriginals(context);
   }
-  if (format > 0 && format < 10) {
-    const { withdrawRefiled } = await import('../credit/withdraw-refiled.ts');
-    await withdrawRefiled(context);
-  }
   if (format > 0 && format < 11) {
     const { migrateToFormat11 } = await import('./format-11.ts');
     await migrateToFormat11(context);

@@ -23,7 +23,7 @@ const keepSettings = (context: StoreContext, tenant: string): Promise<void> =>
     const { registers, audit } = context.rows;
     const _id = settingsKey(tenant, 'settings');
     const stored = await registers.findOne({ _id }, { session });
-    const old = settingsRow.parse({ ...formerSettings, ...stored?.row });
+    const old = settingsRow.parse({ ...formerSettings, ...Object(stored?.row) });
     await registers.updateOne(
       { _id },
       {

@@ -3,7 +3,7 @@ import type { SiteChange } from '@perennial/domain/ticket/context/rules';
 import { offlineStages } from '@perennial/domain/upgrade/site/rules';
 import type { mongo } from 'mongoose';
 import type { Collections } from '../core/collections.ts';
-import { notRefiled } from '../ticket/refiled.ts';
+import { notRefiled } from '../ticket/readers.ts';
 
 /** `before` is included. `module` leaves out the changes of other modules. */
 export type HistoryQuery = { before: number; limit: number; module?: string | undefined };

@@ -4,7 +4,7 @@ import { metaFor, ownerOf } from '../attachment/owners.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
 import { registerKey } from '../register/references.ts';
-import { notRefiled } from '../ticket/refiled.ts';
+import { notRefiled } from '../ticket/readers.ts';
 import type { TicketRow } from '../ticket/row.ts';
 import { addImported, importKey } from './add.ts';
 import type { TicketImportRepository } from './port.ts';

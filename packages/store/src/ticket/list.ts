@@ -12,17 +12,18 @@ import { cachedByVersion } from '../core/lru-cache.ts';
 import { reach } from '../core/reach.ts';
 import type { TicketFilter } from '../ports.ts';
 import { ticketNo } from './number.ts';
-import { readableBy, refiledTickets } from './refiled.ts';
+import { ofSiteContact, staffOnlyTickets } from './readers.ts';
 import { type TicketRow, ticketKey } from './row.ts';
 
 type Query = {
   tenant: string;
   /** For ticket rows, open or archived. */
   filter: mongo.Filter<TicketRow>;
-  /** The same for the archive index. Absent if a custom value is tested: those may be personal data, so it has none. */
+  /** The same for the archive index. Absent if personal data is tested, of which the index has none. */
   tests: Test[] | undefined;
   opened: Opened | undefined;
-  isCustomer: boolean;
+  /** The numbers that `filter` leaves out, although they pass `tests`. */
+  hidden: ReadonlySet<string>;
 };
 
 const placeFilter = (field: PlaceField, wanted: string | undefined): mongo.Filter<TicketRow> => {
@@ -69,8 +70,12 @@ const testsOf = (f: TicketFilter): Test[] => [
   ...containing('sla', ' ', f.sla),
 ];
 
-/** Customers get only their own tickets. Filtering by another customer returns nothing. */
-const queryOf = (scope: Scope, given: TicketFilter): Query | undefined => {
+/** A list that is limited to a customer or a site has none of the tickets that only staff read, whoever asks. */
+const queryOf = async (
+  rows: StoreContext['rows'],
+  scope: Scope,
+  given: TicketFilter,
+): Promise<Query | undefined> => {
   const own = reach(scope, 'ticket.read');
   if (!own) return undefined;
   // Customers do not see these, and must not learn them by filtering.
@@ -78,12 +83,18 @@ const queryOf = (scope: Scope, given: TicketFilter): Query | undefined => {
   const { tenant, customer = given.customer } = own;
   if ((given.customer ?? customer) !== customer) return undefined;
   const wanted = { ...given, customer };
+  const hidden =
+    (customer ?? given.site) === undefined ? new Set<string>() : await staffOnlyTickets(rows, tenant);
+  const readable = {
+    ...ofSiteContact(scope),
+    ...(hidden.size > 0 && { 'record.no': { $nin: [...hidden] } }),
+  };
   return {
     tenant,
     opened: scope.period,
-    filter: { ...filterOf(wanted, scope.period), ...readableBy(own.customer), tenant },
-    isCustomer: own.customer !== undefined,
-    tests: given.requestType || given.field ? undefined : testsOf(wanted),
+    filter: { ...filterOf(wanted, scope.period), ...readable, tenant },
+    hidden,
+    tests: given.requestType || given.field || scope.siteContact ? undefined : testsOf(wanted),
   };
 };
 
@@ -111,14 +122,13 @@ const rowsPerRead = 8;
 /** Reads only the index rows that have the wanted words, and only the columns that the query tests. */
 const archivedIn = async (rows: StoreContext['rows'], query: Query, window: Window): Promise<number[]> => {
   const { archive, archiveIndex } = rows;
-  const { tenant, tests, opened } = query;
+  const { tenant, tests, opened, hidden } = query;
   if (!tests) return (await newestIn(archive, query, window)).map(({ number }) => number);
   const { from, to, want } = window;
   const isTested = { $in: ['$$this.name', ['state', ...tests.map(({ of }) => of)]] };
   const hasWords = tests.flatMap(({ of, words }) =>
     words ? [{ columns: { $elemMatch: { name: of, words: { $in: words } } } }] : [],
   );
-  const hidden = query.isCustomer ? await refiledTickets(rows, tenant) : undefined;
   const found: number[] = [];
   for (let limit = 2, last = indexPageOf(to - 1); ; limit = rowsPerRead) {
     const pages = await archiveIndex
@@ -135,7 +145,7 @@ const archivedIn = async (rows: StoreContext['rows'], query: Query, window: Wind
     for (const page of pages) {
       const numbers = placesOf(page, tests, opened).map((place) => page.page * pageSize + place);
       found.push(
-        ...numbers.filter((number) => from <= number && number < to && !hidden?.has(ticketNo(number))),
+        ...numbers.filter((number) => from <= number && number < to && !hidden.has(ticketNo(number))),
       );
       if (found.length >= want) return found;
       last = page.page - 1;
@@ -190,7 +200,7 @@ export const listTickets = ({ rows }: StoreContext) => {
   const recordsOf = recordReader(rows);
   return async (scope: Scope, filter: TicketFilter) => {
     const below = numberCursor(filter.cursor);
-    const query = queryOf(scope, filter);
+    const query = await queryOf(rows, scope, filter);
     if (!query) return { items: [] };
     const openOnly = filter.openOnly === true || (filter.state !== undefined && !filter.state.some(isEnded));
     const found = await search(rows, query, { below, want: filter.limit + 1, openOnly });

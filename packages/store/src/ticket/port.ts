@@ -111,8 +111,8 @@ export interface TicketRepository {
   countGuesses(tenant: string, since: number): Promise<GuessCount[]>;
   /** A customer gets the public events, without their internal text. */
   timeline(scope: Scope, no: string, page: { limit: number; cursor?: string }): Promise<Page<TicketEvent>>;
-  /** The numbers of the tickets that were replaced by refiling. */
-  refiled(tenant: string): Promise<Set<string>>;
+  /** The numbers of the tickets that were refiled, merged into a refiled one, or withdrawn with their import. */
+  staffOnly(tenant: string): Promise<Set<string>>;
   exchanges: ReadExchanges;
   /** The events of these kinds, by ticket number. */
   eventsOf(

@@ -21,18 +21,11 @@ import { numberAllocator } from './number.ts';
 import { openTicket, requestKey } from './open.ts';
 import { openAt, runsAt } from './open-at.ts';
 import { settled } from './position.ts';
+import { readableAmong, readableBy, staffOnlyTickets } from './readers.ts';
 import { recoverOpening } from './recover-opening.ts';
-import { readableBy, refiledTickets } from './refiled.ts';
 import { type TicketRow, ticketKey } from './row.ts';
 import { sameOutage } from './same-outage.ts';
 import type { TicketDeps } from './ticket-deps.ts';
-
-const visible = (scope: Scope, row: TicketRow | null): TicketRow | undefined =>
-  row &&
-  (scope.customer === undefined || (row.customer === scope.customer && !row.record.refiledAs)) &&
-  isWithinPeriod(scope, row.openedAt)
-    ? row
-    : undefined;
 
 const shownTo = ({ customer }: Scope, event: TicketEvent): TicketEvent =>
   customer === undefined ? event : eventForCustomer(event);
@@ -41,27 +34,29 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
   const { rows, now } = store;
   const requestRow = rowsById((ids) => rows.requests.find({ _id: { $in: ids } }).toArray());
   const ticketRow = rowsById((ids) => rows.tickets.find({ _id: { $in: ids } }).toArray());
+  const visible = async (scope: Scope, row: TicketRow | null | undefined): Promise<TicketRow | undefined> => {
+    if (!row || !isWithinPeriod(scope, row.openedAt)) return undefined;
+    if (scope.customer === undefined) return row;
+    // The usual case needs no query.
+    if (!scope.siteContact && row.state !== 'cancelled')
+      return row.customer === scope.customer ? row : undefined;
+    return (await readableAmong(rows, scope, [row.record.no])).length > 0 ? row : undefined;
+  };
   const find = async (scope: Scope, no: string) => {
     const _id = ticketKey(scope.tenant, no);
-    const open = visible(scope, await ticketRow(_id));
+    const open = await visible(scope, await ticketRow(_id));
     if (open) return { record: open.record, archived: false };
-    const old = visible(scope, await rows.archive.findOne({ _id }));
+    const old = await visible(scope, await rows.archive.findOne({ _id }));
     return old && { record: old.record, archived: true };
   };
-  const refiled = sharedRead((tenant: string) => refiledTickets(rows, tenant));
-  const eventsOf = async ({ tenant, customer }: Scope, numbers: string[]) => {
+  const eventsOf = async (scope: Scope, numbers: string[]) => {
+    const { tenant, customer } = scope;
     if (customer === undefined) return { tenant, no: { $in: numbers } };
-    const hidden = await refiled(tenant);
-    return {
-      tenant,
-      no: { $in: numbers.filter((no) => !hidden.has(no)) },
-      customer,
-      visibility: 'public' as const,
-    };
+    return { tenant, no: { $in: await readableAmong(rows, scope, numbers) }, visibility: 'public' as const };
   };
   const [flush, withoutErased] = [flushTicket(store, deps), erasedFromFlush(store)];
   return {
-    refiled,
+    staffOnly: sharedRead((tenant: string) => staffOnlyTickets(rows, tenant)),
     nextNumber: numberAllocator(store),
     open: openTicket(store, deps),
     recoverOpening: recoverOpening(store, deps),
@@ -125,16 +120,15 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
         .sort({ number: -1 })
         .toArray();
       const open = found.find(({ state }) => !isEnded(state));
-      return visible(scope, open ?? null)?.record;
+      return (await visible(scope, open))?.record;
     },
     followUpOf: async ({ tenant, no }) =>
       (await rows.tickets.findOne({ tenant, 'record.followUpOf': no }, { sort: { number: -1 } }))?.record,
     sameOutage: (ticket, at) => sameOutage(rows, ticket, at),
     async changedSince(scope, since, limit) {
-      const { tenant, customer } = scope;
       const own = {
-        tenant,
-        ...readableBy(customer),
+        tenant: scope.tenant,
+        ...(await readableBy(rows, scope)),
         ...inPeriod(scope, 'openedAt', asIs),
       };
       const page = await rows.tickets

@@ -57,12 +57,25 @@ export const widgetRoutes: Routes = (app, deps) => {
   const chatOf = async (c: Context, widget: Widget): Promise<Chat> => {
     const { sub, name, email, phone, site, module, screen } = await readSession(widget, bearer(c), now());
     const { customer } = widget.settings;
+    const { senders } = await store.senders.find(
+      widget.tenant,
+      email ? 'email' : 'phone',
+      email ?? phone ?? '',
+    );
+    const sites = senders.find((one) => one.customer === customer)?.sites;
     return {
       tenant: widget.tenant,
       surface: 'widget',
       source: widget.id,
       userId: sub,
-      sender: { customer, name, ...(email && { email }), ...(phone && { phone }), ...(site && { site }) },
+      sender: {
+        customer,
+        name,
+        ...(email && { email }),
+        ...(phone && { phone }),
+        ...(site && { site }),
+        ...(sites && { sites }),
+      },
       module,
       screen,
       locale: localeOf(c, 'zh-CN'),

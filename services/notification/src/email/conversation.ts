@@ -3,15 +3,15 @@
 import type { Composed } from '@perennial/channels/email';
 import type { StaffGrant } from '@perennial/channels/email/trace';
 import type { Message } from '@perennial/channels/port';
-import { customerAudiences, invitesPublicReply } from '@perennial/domain/notice/rules';
+import { customerAudiences } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
 
-export const staffGrantOf = ({ notice, to, readOnly }: Message): StaffGrant | undefined => {
+export const staffGrantOf = ({ notice, to, takesPublicReply }: Message): StaffGrant | undefined => {
   if (!notice || customerAudiences.has(notice.audience)) return undefined;
   if (notice.audience === 'person' && notice.event !== 'page') return undefined;
-  return { address: to, visibility: invitesPublicReply(notice.event) && !readOnly ? 'public' : 'internal' };
+  return { address: to, visibility: takesPublicReply ? 'public' : 'internal' };
 };
 
 /** The last lines of a mail to staff, which say what its token allows. */

@@ -314,7 +314,9 @@ export const refusal = (state: TicketState, command: AnyEnvelope): Refusal | und
   // The customer may accept the solution while the engineer is still on site.
   const isLateWork =
     command.name === 'log-work' && command.body.source !== undefined && record.state === 'closed';
-  if (!isLegal(command.name, record) && !isLateWork)
+  const isRefiling =
+    command.name === 'cancel' && command.body.refiledAs !== undefined && record.state !== 'cancelled';
+  if (!isLegal(command.name, record) && !isLateWork && !isRefiling)
     return illegal(state, msg('ticket.notAllowedNow', { command: command.name, ticketState: record.state }));
   return (
     (isRule(command.actor) ? validateRuleAction(state, command) : undefined) ??

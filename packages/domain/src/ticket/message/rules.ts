@@ -10,11 +10,10 @@ export const messageKinds = [
 
 export const isMessage = (kind: string): boolean => messageKinds.some((one) => one === kind);
 
-/** What an agent can pick for a refiled ticket. */
-export const isCopyable = (kind: string): boolean =>
-  isMessage(kind) || kind === 'opened' || kind === 'responded';
-
 type KindAndData = { kind: string; data: Readonly<Record<string, unknown>> };
+
+/** What an agent can pick for a refiled ticket. */
+export const isCopyable = (event: KindAndData): boolean => event.kind === 'opened' || isWriting(event);
 
 /** The reply that resolved a question. Its text is `data.summary`. */
 export const isAnswer = ({ kind, data }: KindAndData): boolean =>

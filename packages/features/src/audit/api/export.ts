@@ -76,7 +76,7 @@ export const auditExportRoute: Routes = (app, deps) => {
       const files = bundleFiles(source, {
         ...about,
         leaves,
-        ...(customer !== undefined && { refiled: await store.tickets.refiled(tenant) }),
+        ...(customer !== undefined && { refiled: await store.tickets.staffOnly(tenant) }),
         readable: await readableFiles(about),
       });
       return sendBundle(c, deps, ['audit', customer ?? tenant, period.name].join('-'), files);

@@ -1,3 +1,4 @@
+import { listedAt } from '@perennial/domain/access/site-contact';
 import type { InboundDraft, Sender } from '@perennial/domain/inbound/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Locale } from '@perennial/messages/translate';
@@ -30,7 +31,13 @@ export const refOf = ({ tenant, surface, source = '', userId, sender: { customer
 export const scopeOf = (chat: Chat): Scope => {
   const { customer, person = 'contact', name } = chat.sender;
   const actor = { id: person, kind: 'customer', role: 'customer', name } as const;
-  return { tenant: chat.tenant, customer, actor, requestId: `chat/${refOf(chat).chat}` };
+  return {
+    tenant: chat.tenant,
+    customer,
+    ...listedAt(chat.sender),
+    actor,
+    requestId: `chat/${refOf(chat).chat}`,
+  };
 };
 
 /** Erasure recognises a person by this. */

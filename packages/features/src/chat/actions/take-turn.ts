@@ -21,9 +21,8 @@ const sitesOf = async (
   chat: Chat,
 ): Promise<DialogueContext['sites']> => {
   const scope = vendorScope({ tenant: chat.tenant, id: 'chat' });
-  const where = { customer: chat.sender.customer };
   const [sites, all] = await Promise.all([
-    everyItem((page) => registers.list(scope, 'sites', { ...page, where })),
+    everyItem((page) => registers.list(scopeOf(chat), 'sites', page)),
     everyItem((page) => registers.list(scope, 'modules', page)),
   ]);
   return sites.map((site) => ({

@@ -38,6 +38,8 @@ const fromText = (message: InboundMessage, thread: Thread, content: NewContent, 
   const { subject = '', text, attachments, automatic, adoption, emergency, unsure, intent } = message;
   const ticket = thread.tickets.at(-1);
   const about = { sender, no: ticket?.no };
+  if (!ticket && thread.isOtherMail && !adoption && !thread.foreign)
+    return { action: 'triage', reason: 'otherMail', sender };
   const words = withoutSignature(content.added, [sender.name, message.from.name]);
   const isOnlyText = attachments.length === 0 && !adoption;
   // In a thread, "any news?" is for the agent to read.

@@ -1,3 +1,4 @@
+import { listedAt } from '@perennial/domain/access/site-contact';
 import { DomainError, httpStatus } from '@perennial/domain/errors';
 import type { InboundMessage, Sender } from '@perennial/domain/inbound/rules';
 import { type Actor, type Scope, systemActor } from '@perennial/domain/scope/rules';
@@ -19,11 +20,17 @@ export const vendorScope = ({ tenant, id }: Pick<InboundMessage, 'tenant' | 'id'
 export const recorderOf = ({ channel, adoption }: InboundMessage): Actor | undefined =>
   channel === 'phone' ? adoption?.by : undefined;
 
-/** Reads and writes as a user of the sender's customer, so that no channel reaches further than the portal. */
+/** Writes as a user of the sender's customer. */
 export const senderScope = (message: InboundMessage, { customer, person, name }: Sender): Scope => ({
   ...vendorScope(message),
   customer,
   actor: recorderOf(message) ?? { id: person ?? 'contact', kind: 'customer', role: 'customer', name },
+});
+
+/** Reads what the sender would read in the portal. */
+export const readerScope = (message: InboundMessage, sender: Sender): Scope => ({
+  ...senderScope(message, sender),
+  ...listedAt(sender),
 });
 
 /** Whether a retry would fail in the same way. */

@@ -1,8 +1,12 @@
 /** A reply repeats parts of the mail that it answers. This keeps them from readers for whom that mail was not meant. */
+
 import { introducedQuoteLines } from '@perennial/channels/email/quotes';
-import { isOwnMessageId } from '@perennial/channels/email/trace';
+import { idHash, isOwnMessageId } from '@perennial/channels/email/trace';
+import { letterText } from '@perennial/compose/letter';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { ticketNumbersIn } from '@perennial/domain/inbound/read-text';
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
+import { bareSubject, isForwardSubject, isReplySubject } from '@perennial/domain/inbound/subject';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '../../store.ts';
 import { vendorScope } from './deps.ts';
@@ -18,6 +22,30 @@ const quotedTickets = async (store: Store, message: InboundMessage): Promise<Tic
   return found
     .flatMap((one) => one?.record ?? [])
     .filter(({ no, title }) => answered.includes(no) || subject.includes(title));
+};
+
+const answeredWithinMs = 90 * dayMs;
+
+/**
+ * Whether it answers one of our mails that was about no ticket, such as an offer or a report. Some programs send a
+ * reply without references, so the subject counts too.
+ */
+export const answersOtherMail = async (
+  store: Store,
+  message: InboundMessage,
+  { sender, tickets }: Thread,
+): Promise<boolean> => {
+  const { tenant, thread, references = [], subject = '', receivedAt } = message;
+  if (!sender || thread !== undefined) return false;
+  const ticketRoots = tickets.map(({ no }) => idHash(`${tenant}/${no}`));
+  const own = references.filter(isOwnMessageId);
+  if (own.length > 0) return !own.some((id) => ticketRoots.some((root) => id.startsWith(root)));
+  if (tickets.length > 0 || !(isReplySubject(subject) || isForwardSubject(subject))) return false;
+  const sent = await store.deliveries.otherMails(tenant, sender.customer, receivedAt - answeredWithinMs);
+  return sent.some(
+    ({ payload, letter, locale }) =>
+      (letter ? letterText(locale, letter) : payload).subject === bareSubject(subject),
+  );
 };
 
 /** The most lines from "On Monday, … wrote:" to the first quoted one. */
@@ -44,15 +72,17 @@ const withoutQuotes = (text: string): string => {
 export const withoutForeignText = async (
   store: Store,
   message: InboundMessage,
-  { sender, tickets }: Thread,
+  { sender, tickets, isOtherMail }: Thread,
 ): Promise<InboundMessage> => {
-  const { adoption, references = [] } = message;
-  if (!sender || (!adoption && !tickets[0]?.refiledFrom)) return message;
+  const { adoption } = message;
+  // Until a message is on a ticket, only staff read it.
+  if (!sender || !(adoption || tickets[0]?.refiledFrom || (isOtherMail && tickets.length > 0)))
+    return message;
   const quoted = await quotedTickets(store, message);
+  const staffOnly = await store.tickets.staffOnly(message.tenant);
   const isForeign =
-    quoted.length === 0
-      ? adoption && references.some(isOwnMessageId)
-      : quoted.some(({ customer, refiledAs }) => customer !== sender.customer || (adoption && refiledAs));
+    isOtherMail ||
+    quoted.some(({ no, customer }) => customer !== sender.customer || (adoption && staffOnly.has(no)));
   const leavesThread = adoption && quoted.some(({ no }) => tickets.every((one) => one.no !== no));
   if (!isForeign && !leavesThread) return message;
   const { added } = await newContentOf(store, message, quoted);

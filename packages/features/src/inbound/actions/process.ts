@@ -15,9 +15,9 @@ import type { Delivery } from '@perennial/store/ports';
 import { answer, reportFlood } from './answers.ts';
 import { recordBounce } from './bounce.ts';
 import { type Decision, decide } from './decide.ts';
-import { type InboundDeps, isRefusal, senderScope, vendorScope } from './deps.ts';
+import { type InboundDeps, isRefusal, readerScope, vendorScope } from './deps.ts';
 import { escalate } from './escalate.ts';
-import { withoutForeignText } from './foreign-text.ts';
+import { answersOtherMail, withoutForeignText } from './foreign-text.ts';
 import { newContentOf } from './new-content.ts';
 import type { ReplyAudience } from './staff-audience.ts';
 import { noteStaffMail, postStaffReply } from './staff-message.ts';
@@ -98,7 +98,7 @@ const carryOut = async (deps: InboundDeps, message: InboundMessage, decision: De
     case 'append':
       return { outcome, ticket: await appendTo(deps, message, decision, to.locale) };
     case 'status': {
-      const statuses = await ticketStatuses(store, senderScope(message, decision.sender), decision.no);
+      const statuses = await ticketStatuses(store, readerScope(message, decision.sender), decision.no);
       const no = decision.no && statuses[0]?.no;
       const answers = answer(message, { ...to, no }, statusText(statuses, to.locale, decision.no), now());
       return { outcome, ...(no && { ticket: no }), answers };
@@ -111,7 +111,8 @@ const carryOut = async (deps: InboundDeps, message: InboundMessage, decision: De
 };
 
 const handle = async (deps: InboundDeps, stored: InboundMessage): Promise<InboundMessage> => {
-  const thread = await findThread(deps, stored);
+  const found = await findThread(deps, stored);
+  const thread = { ...found, isOtherMail: await answersOtherMail(deps.store, stored, found) };
   const pageReceipts = thread.staff && !stored.thread && (await answerTriagePage(deps, stored, thread.staff));
   // Its subject repeats the reported outage, which must not page again.
   if (pageReceipts) return deps.store.inbound.finish(stored, toTriage(stored, 'fromStaff'), pageReceipts);

@@ -7,7 +7,7 @@ import type { UseCaseDeps } from '../../deps.ts';
 import { staffActor } from '../../people/actions/staff-actor.ts';
 import { vendorScope } from './deps.ts';
 
-export type PagingResult = 'stopped' | 'continues' | 'unverified';
+export type PagingResult = 'stopped' | 'continues';
 
 /** The mail server's clock may be behind ours. */
 const clockSkewMs = minuteMs;
@@ -24,7 +24,7 @@ export const acknowledgeByReply = async (
   person: string,
 ): Promise<PagingResult | undefined> => {
   const { pagings } = deps.store;
-  const { receivedAt, triage, from, subject = '' } = message;
+  const { receivedAt, triage, from, staffReply, subject = '' } = message;
   const scope = vendorScope(message);
   const { ended, startedAt } = paging;
   if (ended)
@@ -32,12 +32,13 @@ export const acknowledgeByReply = async (
       ? 'stopped'
       : undefined;
   const isAnswer =
+    // Only the person who was paged has their personal token.
+    (staffReply !== undefined || from.verified) &&
     (!triage || triage.reason === 'fromStaff') &&
     !isForwardSubject(subject) &&
     receivedAt + clockSkewMs >= startedAt;
   const actor = isAnswer && isPaged(paging, person) && (await staffActor(deps, scope, person));
   if (!actor || !isAgent({ ...scope, actor })) return 'continues';
-  if (!from.verified) return 'unverified';
   await pagings.end({ ...scope, actor }, paging.id);
   return 'stopped';
 };

@@ -69,7 +69,6 @@ export const followUpStaffReply = async (
 ): Promise<Delivery[]> => {
   const { tenant, staffReply, from, thread, adoption, forwardedBy, outcome } = message;
   const ticket = tickets.at(-1);
-  // Pages of earlier releases have no personal token.
   const isReply = staffReply || (from.verified && thread !== undefined && !forwardedBy);
   if (!staff || !ticket || !isReply || adoption || !(posted || outcome === 'triage')) return [];
   const last = (await deps.store.pagings.list(vendorScope(message), { kind: 'ticket', id: ticket.no })).at(

@@ -7,7 +7,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, openStates } from '@perennial/domain/ticket/rules';
 import type { Known } from '@perennial/store/inbound/senders';
 import type { Store } from '../../store.ts';
-import { type InboundDeps, vendorScope } from './deps.ts';
+import { type InboundDeps, readerScope, vendorScope } from './deps.ts';
 
 export type Thread = Known & {
   sender: Sender | undefined;
@@ -17,6 +17,8 @@ export type Thread = Known & {
   named: string | undefined;
   /** A ticket whose mail it answers, but which its sender may not see. */
   foreign?: string | undefined;
+  /** It answers a mail of ours that was about no ticket. */
+  isOtherMail?: boolean;
   /** Open tickets that it may belong to. */
   similar: string[];
 };
@@ -103,17 +105,13 @@ const candidates = async ({ store }: InboundDeps, message: InboundMessage): Prom
 const bySubject = async (
   { store }: InboundDeps,
   message: InboundMessage,
-  { customer }: Sender,
+  sender: Sender,
 ): Promise<Pick<Thread, 'tickets' | 'similar'>> => {
   const { id, subject = '' } = message;
   const numbers = ticketNumbersIn(subject);
   const isReply = isReplySubject(subject);
   if (!isReply && numbers.length === 0) return { tickets: [], similar: [] };
-  const { items } = await store.tickets.list(vendorScope(message), {
-    customer,
-    state: openStates,
-    limit: 200,
-  });
+  const { items } = await store.tickets.list(readerScope(message, sender), { state: openStates, limit: 200 });
   const titled = items.filter(
     ({ title, inbound }) => isReply && inbound !== id && title === bareSubject(subject),
   );
@@ -124,6 +122,7 @@ const bySubject = async (
 };
 
 export const findThread = async (deps: InboundDeps, message: InboundMessage): Promise<Thread> => {
+  const { store } = deps;
   const known = await sendersOf(deps, message);
   const { senders, isStaff, isFormerStaff } = known;
   const numbers = await candidates(deps, message);
@@ -145,7 +144,10 @@ export const findThread = async (deps: InboundDeps, message: InboundMessage): Pr
       const sender = [...senders, ...tickets.flatMap(takesPart)].find(
         ({ customer }) => customer === tickets[0]?.customer && customer === chains[0]?.[0]?.customer,
       );
-      if (sender || (isStaff && tickets.length > 0))
+      const current = tickets.at(-1);
+      const isReader =
+        sender && current && (await store.tickets.get(readerScope(message, sender), current.no));
+      if ((sender && (message.adoption || isReader)) || (isStaff && current))
         return { ...thread, foreign: undefined, sender, tickets };
       if (tickets.some(({ title }) => message.subject?.includes(title))) thread.foreign ??= no;
     }

@@ -10,8 +10,9 @@ import { oneLine } from '@perennial/domain/text/rules';
 import { openStates } from '@perennial/domain/ticket/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { StoreContext } from '@perennial/store/core/context';
+import { atOwnSites } from '@perennial/store/core/reach';
 import { readTicketStaff } from '@perennial/store/register/ticket-staff';
-import { notOfMisfiled } from '@perennial/store/ticket/refiled';
+import { notOfMisfiled, ofSiteContact } from '@perennial/store/ticket/readers';
 import type { Head } from '../../lookup/queries/platform-entry.ts';
 import type { Contact } from '../rules.ts';
 import { lastMessageReader } from './last-messages.ts';
@@ -53,7 +54,7 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
       scope.customer === undefined && {
         $or: [{ assignee: { $nin: await colleagues() } }, { state: 'approving' }],
       };
-    return ticketHeads({ ...open, ...mine });
+    return ticketHeads({ ...ofSiteContact(scope), ...open, ...mine });
   },
 
   /** The sites that wait for a person's report. */
@@ -207,9 +208,8 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
 
   notices: async (query: Query) => {
     const waiting = { 'notice.acknowledged': { $exists: false }, 'notice.calledOff': { $exists: false } };
-    return (await rows.changeNotices.find({ ...within(query), ...waiting }).toArray()).map(
-      ({ notice }) => notice,
-    );
+    const filter = { ...within(query), ...atOwnSites(query.scope, 'notice.sites'), ...waiting };
+    return (await rows.changeNotices.find(filter).toArray()).map(({ notice }) => notice);
   },
 
   async disputedCredits(query: Query) {

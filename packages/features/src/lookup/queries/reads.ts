@@ -4,8 +4,8 @@ import { may } from '@perennial/domain/access/policy';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '@perennial/store/core/context';
 import { containing, type LookupQuery } from '@perennial/store/core/lookup';
-import { asIs, inPeriod, reach } from '@perennial/store/core/reach';
-import { notOfMisfiled } from '@perennial/store/ticket/refiled';
+import { asIs, atOwnSites, inPeriod, reach } from '@perennial/store/core/reach';
+import { notOfMisfiled } from '@perennial/store/ticket/readers';
 import { contactFilter } from './contact-filter.ts';
 import type { Head } from './platform-entry.ts';
 
@@ -39,6 +39,7 @@ export const lookupReads = ({ rows }: StoreContext) => {
         ...containing(text, 'record', kind === 'approval' ? ['no'] : ['no', 'title']),
         ...inPeriod(scope, 'record.openedAt', asIs),
         ...(kind === 'approval' && (await notOfMisfiled(rows, scope))),
+        ...(kind === 'change' && atOwnSites(scope, 'record.sites')),
         ...(customer && { customer }),
         ...(site && { [kind === 'change' ? 'record.sites' : 'site']: site }),
       };

@@ -3,7 +3,6 @@
 import { type Channel, RateLimited } from '@perennial/channels/port';
 import { type PageText, ticketPageText, triagePageText } from '@perennial/compose/paging';
 import { addressOn } from '@perennial/domain/notice/channel';
-import { replyReaders } from '@perennial/domain/notice/subscribers';
 import type { PageAttempt, PageChannel, Paging } from '@perennial/domain/paging/rules';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -11,7 +10,6 @@ import type { TicketStaff } from '@perennial/domain/ticket/staff';
 import { errorText } from '@perennial/messages/coded-error';
 import { localName } from '@perennial/messages/format/name';
 import { type Coded, toField } from '@perennial/messages/message';
-import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
@@ -38,20 +36,19 @@ const textOf = async (
   const takesReply = channel === 'email' && person.canReplyByMail;
   if (!ticket) return triagePageText(paging.title, link, locale, takesReply);
   const scope = vendorOf({ tenant: paging.tenant, requestId: `paging/${paging.id}` });
-  const [customer, module, contacts] = await Promise.all([
+  const [customer, module] = await Promise.all([
     store.registers.get(scope, 'customers', ticket.customer),
     store.registers.get(scope, 'modules', ticket.module),
-    takesReply ? contactRowsOf(store, scope, ticket) : undefined,
   ]);
-  return ticketPageText(paging.title, {
+  const view = {
     ticket,
     locale,
     link,
     now: now(),
     customerName: customer?.name ?? ticket.customer,
     nameOf: () => module && localName(module, locale),
-    readers: contacts && replyReaders(contacts, ticket),
-  });
+  };
+  return ticketPageText(paging.title, view, takesReply);
 };
 
 /** Does not go through the delivery queue, except by email: a page must not wait behind a backlog, or be retried for days. */

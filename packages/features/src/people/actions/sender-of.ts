@@ -11,7 +11,7 @@ export const senderOf = async (store: Store, scope: Scope): Promise<Sender> => {
   if (customer === undefined)
     throw new DomainError('auth.forbidden', msg('auth.roleWithoutCustomer', { action: 'self-service.use' }));
   const person = await findPerson(store, scope, actor.id);
-  if (!person) return { customer, name: actor.name ?? actor.id, ...scope.contacts };
+  if (!person) return { customer, name: actor.name ?? actor.id, ...scope.contacts, ...scope.siteContact };
   const { email, phone } = person.contacts;
   return { customer, name: person.name, person: person.id, ...(email && { email }), ...(phone && { phone }) };
 };

@@ -9,7 +9,7 @@ const placesOf = (incidents: readonly Incident[]) =>
 
 /** Removes refiled tickets from problems, and updates the others' sites and modules. Dismisses a proposal that has none left. */
 export const followCorrections = async (store: Store, scope: Scope): Promise<void> => {
-  const refiled = await store.tickets.refiled(scope.tenant);
+  const refiled = await store.tickets.staffOnly(scope.tenant);
   for (const problem of await store.problemReads.correctable(scope.tenant, refiled)) {
     const current = placesOf(await store.problemReads.incidentsOf(problem));
     const incidents = problem.incidents

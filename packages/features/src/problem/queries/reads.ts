@@ -1,7 +1,7 @@
 /** The queries of problems that the record kit and the ticket repository do not offer. Each is over one vendor. */
 import type { Span } from '@perennial/domain/freeze/rules';
 import type { StoreContext } from '@perennial/store/core/context';
-import { notRefiled } from '@perennial/store/ticket/refiled';
+import { notRefiled } from '@perennial/store/ticket/readers';
 import { ticketKey } from '@perennial/store/ticket/row';
 import { type IncidentSource, incidentOf } from '../rules/steps.ts';
 import type { Incident, Problem } from '../rules.ts';

@@ -11,10 +11,10 @@ type Line = ClockMove & {
   note?: string;
 };
 
-/** What the vendor agrees within itself is no customer's business. */
-const shownTo = ({ customer }: Scope, items: (RunTarget | RunItem)[]): Line[] =>
+/** What the vendor agrees within itself is no customer's business, and a run does not know its tickets' sites. */
+const shownTo = ({ customer, siteContact }: Scope, items: (RunTarget | RunItem)[]): Line[] =>
   items
-    .filter((item) => customer === undefined || item.customer === customer)
+    .filter((item) => customer === undefined || (item.customer === customer && !siteContact))
     .flatMap((item) =>
       item.clocks
         .filter((clock) => customer === undefined || clock.kind === 'sla')

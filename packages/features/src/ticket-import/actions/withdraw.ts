@@ -1,4 +1,4 @@
-/** Undoes an import: deletes its history, and cancels its open tickets, whose SLA clocks have been running. */
+/** Undoes an import: deletes its history, and cancels its open tickets, which only staff then read. */
 import { DomainError, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
@@ -15,7 +15,6 @@ const maxDeleted = 2_000;
 const maxCancelled = 25;
 const perTransaction = 200;
 
-/** The customer can read this, unlike the reason that was given. */
 const cancellation = '导入已撤销 / The import was withdrawn';
 
 /**

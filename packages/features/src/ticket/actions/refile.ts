@@ -3,34 +3,26 @@
  * refusal loses nothing. Every step is idempotent, so repeating the request completes an interrupted one.
  */
 
-import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { DomainError, invalidField } from '@perennial/domain/errors';
-import type { Actor, Scope } from '@perennial/domain/scope/rules';
-import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import { sourceOf } from '@perennial/domain/ticket/context/rules';
-import { attachmentsOf, isCopyable, openingFiles } from '@perennial/domain/ticket/message/rules';
+import { openingFiles } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { type CommandName, isUnresolved, messageChannels } from '@perennial/domain/ticket/rules';
-import type { RefileBody } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
 import { contextMessages } from '@perennial/messages/ticket-context';
-import { everyItem } from '@perennial/store/every-item';
 import { linkId } from '@perennial/store/inbound/row';
-import type { UseCaseDeps } from '../../deps.ts';
 import { filesOf } from '../queries/files.ts';
-import { envelopeOf } from './envelope.ts';
 import { giveCommand } from './give-command.ts';
 import { moduleOf } from './module-of.ts';
 import { type OpenRequest, openTicket } from './open-ticket.ts';
+import { copySteps, isListedFor, type Refiling, stepsToCopy } from './refile-steps.ts';
 import { clockStart } from './reported-at.ts';
-
-type Refiling = { deps: UseCaseDeps; scope: Scope; old: TicketRecord; body: RefileBody };
 
 export const isRefilable = (ticket: TicketRecord): boolean => {
   const hasDuty = ticket.clocks.some(
     ({ kind, state, stoppedAt }) => kind === 'regulatory' && state !== 'cancelled' && stoppedAt === undefined,
   );
-  return isUnresolved(ticket) && ticket.run === undefined && ticket.type !== 'alert' && !hasDuty;
+  const isOver = ticket.state === 'cancelled' || ticket.milestones.archivedAt !== undefined;
+  return !isOver && ticket.run === undefined && ticket.type !== 'alert' && !hasDuty;
 };
 
 const checkRefilable = ({ old, body }: Refiling): void => {
@@ -45,19 +37,8 @@ const checkRequester = async ({ deps: { store }, scope, old, body }: Refiling): 
   const { email } = old.requester;
   const site = await store.registers.get(scope, 'sites', body.site);
   if (body.requester || !email || !site || site.customer === old.customer) return;
-  const { senders } = await store.senders.find(scope.tenant, 'email', email);
-  if (!senders.some(({ customer }) => customer === site.customer))
+  if (!(await isListedFor(store, site.customer, old)))
     throw invalidField('/requester', 'required', msg('ticket.refileRequester', { email }));
-};
-
-const pickedEvents = async ({ deps, scope, old, body }: Refiling): Promise<TicketEvent[]> => {
-  const events = await everyItem((page) => deps.store.tickets.timeline(scope, old.no, page));
-  const picked = events.filter(({ seq, kind }) => body.messages.includes(seq) && isCopyable(kind));
-  const seq = body.messages.find((one) => !picked.some((event) => event.seq === one));
-  if (seq !== undefined) throw invalidField('/messages', 'unknown', msg('ticket.noSuchMessage', { seq }));
-  return events.filter(
-    (event) => picked.includes(event) || event.kind === 'acknowledged' || event.kind === 'triaged',
-  );
 };
 
 const requestOf = async ({ deps, scope, old, body }: Refiling): Promise<OpenRequest> => {
@@ -93,60 +74,6 @@ const requestOf = async ({ deps, scope, old, body }: Refiling): Promise<OpenRequ
   };
 };
 
-/** Each step keeps its time, so a response that was in time still is. */
-const copySteps = async (
-  { deps, scope, old }: Refiling,
-  ticket: TicketRecord,
-  events: TicketEvent[],
-): Promise<TicketRecord> => {
-  let current = ticket;
-  const give = async <N extends CommandName>(
-    name: N,
-    { seq, at, actor }: Pick<TicketEvent, 'seq' | 'at' | 'actor'>,
-    body: CommandBodies[N],
-  ): Promise<void> => {
-    const head = {
-      id: `refile/${seq}`,
-      // An event's actor was copied from its command.
-      actor: actor as Actor,
-      receivedAt: at,
-      requestId: scope.requestId,
-      copied: true,
-    } as const;
-    current = await giveCommand(deps, current, envelopeOf(name, head, body));
-  };
-  for (const event of events) {
-    const { kind, data, visibility } = event;
-    const message = { text: String(data.text ?? ''), attachments: attachmentsOf(event) };
-    const asAgent = { ...event, actor: scope.actor };
-    if (kind === 'opened' && old.requestType?.no && old.fields) {
-      const { no, name } = old.requestType;
-      const validated = { requestType: { no, name }, values: old.fields, keys: [] };
-      await give('set-fields', asAgent, { fields: {}, validated });
-    } else if (kind === 'acknowledged' && current.next.includes('acknowledge')) {
-      await give('acknowledge', event, {});
-    } else if (kind === 'triaged' && (old.type === 'request' ? old.requestKind : old.class)) {
-      await give('triage', event, { class: old.class, requestKind: old.requestKind });
-    } else if (kind === 'responded' && old.plan && current.next.includes('respond')) {
-      const { at: _at, by: _by, ...plan } = old.plan;
-      await give('respond', event, plan);
-    } else if (kind === 'message-received') {
-      const channel = messageChannels.find((one) => one === (data.channel ?? data.via)) ?? 'email';
-      const from = String(
-        data.from ??
-          (event.actor.kind === 'customer' ? event.actor.name : undefined) ??
-          ticket.requester.name,
-      );
-      await give('record-customer-message', asAgent, { ...message, channel, from });
-    } else if (kind === 'update-posted' || kind === 'note-added') {
-      await give('updates', event, { ...message, visibility });
-    }
-  }
-  if (old.assignee)
-    await give('assign', { seq: 0, at: deps.now(), actor: scope.actor }, { assignee: old.assignee });
-  return current;
-};
-
 /** The link that filed this ticket wrongly would also let its sender read the status of the old customer's tickets. */
 const unlinkSender = async ({ deps: { store }, scope, old }: Refiling, reason: string): Promise<void> => {
   const first = old.inbound === undefined ? undefined : await store.inbound.get(scope, old.inbound);
@@ -169,7 +96,7 @@ export const refileTicket = async (refiling: Refiling): Promise<TicketRecord> =>
   if (begun && old.refiledAs) return begun;
   checkRefilable(refiling);
   await checkRequester(refiling);
-  const events = await pickedEvents(refiling);
+  const events = await stepsToCopy(refiling);
   const opened = begun ?? (await openTicket(deps, scope, await requestOf(refiling), now(), key)).record;
   const ticket = await copySteps(refiling, opened, events);
   if (ticket.customer !== old.customer) await unlinkSender(refiling, `${old.no} → ${ticket.no}`);

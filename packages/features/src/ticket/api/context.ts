@@ -1,5 +1,7 @@
 /** Reads about tickets' context: the level that a new one would get, a site's changes, and how good the guesses were. */
+
 import { isWithinPeriod } from '@perennial/domain/access/period';
+import { readsAnySite } from '@perennial/domain/access/site-contact';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { registerId } from '@perennial/domain/register/id';
@@ -82,7 +84,7 @@ export const contextRoutes: Routes = (app, { store, now }) => {
       const { site, openedAt, context } = (await findTicket(store, scope, c.req.param('no'))).record;
       const changes = await siteHistory(store, scope, site, { before: openedAt, limit: listedChanges });
       const iso = isoIn(context.timeZone);
-      const visible = changes.filter(({ at }) => isWithinPeriod(scope, at));
+      const visible = changes.filter(({ at }) => isWithinPeriod(scope, at) && readsAnySite(scope, [site]));
       return respond({ items: visible.map((change) => ({ ...change, at: iso(change.at) })) });
     },
   });

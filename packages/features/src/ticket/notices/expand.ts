@@ -1,10 +1,12 @@
 /** Turns a queued event into deliveries: one for each webhook, and one for each reader of its action. */
+
 import { idHash } from '@perennial/channels/email/trace';
 import { eventText, type NameOf } from '@perennial/compose/notice';
 import { staffNoticeText } from '@perennial/compose/staff-notice';
 import { ticketLetter, ticketSubject } from '@perennial/compose/ticket-letter';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { customerAudiences, invitesPublicReply } from '@perennial/domain/notice/rules';
+import { invitesPublicReply } from '@perennial/domain/notice/public-reply';
+import { customerAudiences } from '@perennial/domain/notice/rules';
 import { type ContactRows, replyReaders } from '@perennial/domain/notice/subscribers';
 import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -99,10 +101,11 @@ const staffText = (
 ): Delivery['payload'] => {
   const view = { ticket, customerName, nameOf: nameIn(locale), locale, link: page, now: deps.now() };
   if (side === 'robot') return staffNoticeText(events, view, 'robot');
-  const readers = contacts && invitesPublicReply(event.kind) ? replyReaders(contacts, ticket) : undefined;
+  const isPublic = invitesPublicReply(event, ticket) && events.every((one) => one.visibility === 'public');
+  const readers = contacts && isPublic ? replyReaders(contacts, ticket) : undefined;
   return {
     ...staffNoticeText(events, { ...view, readers }, audience === 'mentioned' ? audience : 'staff'),
-    ...(!canReply && { readOnly: true }),
+    ...(canReply ? readers && { takesPublicReply: true } : { readOnly: true }),
   };
 };
 
@@ -145,8 +148,8 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
   const toWebhooks = notify({
     ...headOf(row.event),
     audience: 'webhook',
-    to: audiencesOf(row.event, ticket, policy).has('webhook') ? await webhooksOf(store, scope, customer) : [],
-    text: () => webhookPayload(row, deps.intakeUrl),
+    to: audiencesOf(row.event, ticket, policy).has('webhook') ? await webhooksOf(store, scope, row) : [],
+    text: ({ event }) => webhookPayload({ ...row, event }, deps.intakeUrl),
   });
   const { readers, contacts } = await readersOfAction(store, ticket, action, policy);
   if (readers.length === 0) return toWebhooks;

@@ -1,13 +1,10 @@
 /** Who is notified of an action, and of which of its events. The preview and the dispatcher both ask here. */
+
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { mainEventOf } from '@perennial/domain/notice/action';
 import { type Route, routesTo } from '@perennial/domain/notice/channel';
-import {
-  type Audience,
-  customerAudiences,
-  invitesPublicReply,
-  type NoticeChannel,
-} from '@perennial/domain/notice/rules';
+import { invitesPublicReply } from '@perennial/domain/notice/public-reply';
+import { type Audience, customerAudiences, type NoticeChannel } from '@perennial/domain/notice/rules';
 import { type ContactRows, isTicketReader } from '@perennial/domain/notice/subscribers';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -114,7 +111,7 @@ export const readersOfAction = async (
 ): Promise<{ readers: NoticeReader[]; contacts: ContactRows | undefined }> => {
   const policy = known ?? (await noticePolicyOf(store, ticket));
   const concernsCustomer = (event: TicketEvent): boolean =>
-    invitesPublicReply(event.kind) ||
+    invitesPublicReply(event, ticket) ||
     [...audiencesOf(event, ticket, policy).keys()].some((audience) => customerAudiences.has(audience));
   const contacts = events.some(concernsCustomer)
     ? await contactRowsOf(store, noticeScope(ticket), ticket)

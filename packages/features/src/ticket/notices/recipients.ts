@@ -6,20 +6,35 @@ import { type Audience, chatWorthy } from '@perennial/domain/notice/rules';
 import { type ContactRows, contactsToNotify, subscribersIn } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
 import type { Recipient } from '@perennial/store/delivery/notify';
 import type { Store } from '../../store.ts';
 import { namedIn } from './staff.ts';
-import type { Notice } from './table.ts';
+import { isForStaff, type Notice } from './table.ts';
 
 export type Registers = Pick<Store, 'registers' | 'inbound'>;
 
 export type NamedRecipient = Recipient & { name?: string | undefined };
 
-export const webhooksOf = async (store: Registers, scope: Scope, customer: string): Promise<Recipient[]> => {
+/** A webhook with a customer reads as that customer, and gets nothing that is for staff. */
+export const webhooksOf = async (
+  store: Registers,
+  scope: Scope,
+  notice: Notice,
+): Promise<(Recipient & { event: TicketEvent })[]> => {
+  const { event, record } = notice;
   const { items } = await store.registers.list(scope, 'webhooks', { limit: 500 });
   return items
-    .filter((w) => w.active && (w.customer === undefined || w.customer === customer))
-    .map((w) => ({ id: w.id, contacts: { webhook: w.id }, locale: 'en' }));
+    .filter(
+      ({ active, customer }) =>
+        active && (!customer || (customer === record.customer && !isForStaff(notice))),
+    )
+    .map(({ id, customer }) => ({
+      id,
+      contacts: { webhook: id },
+      locale: 'en',
+      event: customer ? eventForCustomer(event) : event,
+    }));
 };
 
 const replyRoute = async (

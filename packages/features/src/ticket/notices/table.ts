@@ -53,6 +53,9 @@ const isMailedByRun = ({ kind, actor }: TicketEvent, { run, type, urgency }: Tic
   actor.kind === 'system' &&
   !kind.startsWith('clock-');
 
+export const isForStaff = ({ event, record }: Notice): boolean =>
+  event.visibility === 'internal' || record.refiledAs !== undefined;
+
 export const audiencesOf = (
   event: TicketEvent,
   ticket: TicketRecord,
@@ -60,11 +63,10 @@ export const audiencesOf = (
 ): Map<Audience, NoticeChannel> => {
   const chosen = byContract?.[event.kind] ?? defaultRow(event, mailEveryStep);
   const row = { ...feedbackRow(event), ...withFollowers(event.kind, chosen) };
-  const isForStaff = event.visibility === 'internal' || ticket.refiledAs !== undefined;
   return new Map(
     audiences.flatMap((audience) => {
       const channel = row[audience];
-      if (!channel || (isForStaff && customerAudiences.has(audience))) return [];
+      if (!channel || (isForStaff({ event, record: ticket }) && customerAudiences.has(audience))) return [];
       if (channel === 'email' && isMailedByRun(event, ticket)) return [];
       if (event.kind === 'corrected' && !hearsOfCorrection(audience, event, ticket)) return [];
       return [[audience, channel]];

@@ -1,3 +1,4 @@
+import { readsAnySite } from '@perennial/domain/access/site-contact';
 import { DomainError, notFound, refusedBy } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type UpgradeRefusal, upgradeRefusals } from '@perennial/domain/upgrade/run/refusals/rules';
@@ -28,7 +29,7 @@ export const findSite = async (
   site: string,
 ): Promise<SiteUpgrade> => {
   const record = await siteUpgrades.get(scope, no, site);
-  if (!record) throw notFound(msg('upgrade.siteNotFound', { no, site }));
+  if (!record || !readsAnySite(scope, [site])) throw notFound(msg('upgrade.siteNotFound', { no, site }));
   return record;
 };
 

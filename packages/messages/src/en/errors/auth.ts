@@ -12,6 +12,8 @@ export const auth = {
   'auth.malformedHeader': 'Send `Authorization: Bearer KEY` with one API key or session token.',
   'auth.foreignOrigin': 'A request with a session cookie must come from a Perennial page (Origin header).',
   'auth.roleWithoutCustomer': 'You cannot use {action}: your customer role is not linked to a customer.',
+  'auth.siteContact':
+    'You are a contact of a site, and this concerns the whole company. To read it, ask your vendor to list you as a contact of the company.',
   'auth.setupKey': '{action} is not allowed with the set-up key. Sign in with `perennial login`.',
   'auth.roleRequired':
     'You do not have permission for {action}. It needs one of the roles {role}; you have {held}.',

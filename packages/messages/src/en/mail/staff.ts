@@ -18,7 +18,6 @@ export const staff = {
   'page.maybeSubject': 'Possible outage: [{level}] [{no}] {title}',
   'page.p1': 'Nobody has acknowledged this P1. Acknowledge it to stop the paging.',
   'page.maybe': 'A message on this ticket may report an outage: “{title}”. Acknowledge the page to stop it.',
-  'page.byReply': 'You can also acknowledge by replying to this mail.',
   'receipt.public': 'Your reply was sent to the customer',
   'receipt.internal': 'Your reply became an internal note',
   'receipt.held': 'Your reply was not sent to the customer',
@@ -33,9 +32,7 @@ export const staff = {
     'The customer does not see it on the ticket. If it was meant for them, post it as a reply on the ticket.',
   'paging.stopped': 'Your reply has acknowledged the page, and the paging has stopped.',
   'paging.continues': 'The paging continues. Acknowledge it on the ticket.',
-  'paging.unverified':
-    'The paging continues, because your mail server did not verify you as the sender. Acknowledge it on the ticket.',
-  'page.triageReply': 'You can also acknowledge by replying to this mail. Only staff read that reply.',
+  'page.byReply': 'You can also acknowledge by replying to this mail. Only staff read that reply.',
   'triage.stopped':
     'The paging has stopped. The reported message still waits in the triage inbox; please handle it there.',
   'triage.continues':

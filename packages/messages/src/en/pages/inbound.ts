@@ -116,6 +116,9 @@ export const inbound = {
   'automatic.generated': 'Sent by a program; not answered automatically',
   'reason.afterClosing': 'Reply to an ended ticket',
   'reason.maybeOutage': 'Check its urgency',
+  'reason.otherMail': 'Reply to a mail that was about no ticket',
+  'why.otherMail':
+    "It may repeat a fee or a report that is not for all of the sender's colleagues. A ticket gets neither its subject nor its quote.",
   'reason.otherCustomer': "Reply to another customer's ticket",
   'why.otherCustomer':
     "The sender is not on this ticket. A new ticket would show its title to the sender's colleagues.",

@@ -36,13 +36,14 @@ export const ticketContext = {
   'link.recorded': 'Thank you. We have recorded: {value}.',
   'link.settled': 'The service desk has settled this meanwhile. If it is wrong, reply to the mail.',
   'refile.intro':
-    'This ticket is cancelled, and a new one opens with its time of report. Only staff can then read this one, and no report counts it. Logged hours are not copied.',
+    'This ticket is cancelled, and a new one opens with its time of report. Only staff can then read this one and its merged duplicates, and no report counts them. Logged hours are not copied.',
   'refile.site': 'The right customer’s site',
   'refile.reportedAt': 'Only if the time of report was wrong.',
   'refile.messages': 'What the new ticket gets',
   'refile.messagesHint':
     'Leave out anything about another customer. Without the first response, it is owed again.',
   'refile.reason': 'The ticket was filed incorrectly, and has been opened again under another number.',
+  'refile.answered': 'This request has already been answered.',
   'refile.as': 'Opened again as',
   'refile.from': 'Replaces',
   'level': 'This ticket will be a {level}.',

@@ -53,7 +53,7 @@ export const ticket = {
   'ticket.siteOfOtherContract':
     '{site} is not under this ticket’s contract. The service desk can refile the ticket there.',
   'ticket.notRefilable':
-    'Only an unresolved ticket that a person reported can be refiled, and not while a regulatory clock runs.',
+    'Only a ticket that a person reported can be refiled, and not once it is cancelled or archived, or while a regulatory clock runs.',
   'ticket.refileUnchanged': 'Choose another site, or give another time of report.',
   'ticket.alreadyRefiled': 'The ticket has already been opened again as {no}.',
   'ticket.noSuchMessage': 'Event {seq} is not a message of this ticket.',

@@ -14,6 +14,7 @@ export const auth = {
   'auth.malformedHeader': '`Authorization: Bearer KEY` 中须有且只有一个 API 密钥或会话令牌。',
   'auth.foreignOrigin': '携带会话 Cookie 的请求必须来自 Perennial 页面（Origin 请求头）。',
   'auth.roleWithoutCustomer': '您的客户角色未关联客户，无法执行此操作（{action}）。',
+  'auth.siteContact': '您是站点联系人，此内容涉及整个公司。如需查看，请联系服务商将您登记为公司联系人。',
   'auth.setupKey': '初始化密钥不能执行此操作（{action}），请先用 `perennial login` 登录。',
   'auth.roleRequired': '您没有执行此操作（{action}）的权限。所需角色：{role}；您的角色：{held}。',
 } satisfies Translation<typeof en>;

@@ -44,7 +44,7 @@ export const ticket = {
   'ticket.staffCorrect': '该信息现在只能由服务台更正，请在留言中说明。',
   'ticket.siteOfOtherCustomer': '{site} 属于其他客户，请使用“重新建单”。',
   'ticket.siteOfOtherContract': '{site} 不在本工单的合同范围内，需由服务台“重新建单”。',
-  'ticket.notRefilable': '只有人工报障且尚未解决的工单才能重新建单；法规时限计时期间不能重新建单。',
+  'ticket.notRefilable': '只有人工报障的工单才能重新建单；已取消、已归档或法规时限计时中的工单不能重新建单。',
   'ticket.refileUnchanged': '请选择其他站点，或填写正确的报障时间。',
   'ticket.alreadyRefiled': '该工单已重新建为 {no}。',
   'ticket.noSuchMessage': '第 {seq} 条记录不是本工单的留言。',

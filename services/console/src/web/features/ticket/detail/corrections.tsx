@@ -108,11 +108,11 @@ export const RefileForm = ({ ticket, onClose }: Props) => {
   const { no } = ticket;
   const { data: events, error } = useQuery(timelineQuery(no));
   if (!events) return error ? <Failed error={error} /> : <Loading />;
-  const messages = events.filter(({ kind }) => isCopyable(kind));
+  const messages = events.filter(isCopyable);
   const checkboxOf = (event: TimelineEvent): Field => {
     const { seq, kind, data } = event;
     const isFirst = kind === 'opened';
-    const text = isFirst ? ticket.description : String(data.text ?? data.plan);
+    const text = isFirst ? ticket.description : String(data.text ?? data.plan ?? data.summary);
     const files = (isFirst ? (ticket.files ?? []) : attachmentsOf(event)).map(({ name }) => name);
     return {
       kind: 'flag',
