@@ -55,7 +55,7 @@ test('a list with only names, contacts and end dates is ready for tickets, also 
   const before = await countCustomers();
   const preview = await load(`${columns}\n${row}`, '&dryRun=true');
   expect(await countCustomers()).toBe(before);
-  expect(preview.notes).toEqual(['noStart', 'noSite', 'ownerAssumed', 'noFee', 'includes']);
+  expect(preview.notes).toEqual(['noStart', 'noSite', 'noOwner', 'noFee', 'includes']);
   expect(preview.ignored[0].message).toContain('地址');
   expect(
     (await send(`${columns}\n${row}`, '&dryRun=true', { 'accept-language': 'zh-CN' })).json.warnings[0]
@@ -65,9 +65,11 @@ test('a list with only names, contacts and end dates is ready for tickets, also 
   expect(customer).toEqual(preview.customer);
   expect(customer).toMatchObject({
     held: true,
-    owners: ['陈立'],
+    contacts: ['陈立'],
+    owners: [],
     contracts: [{ from: '2025-07-01' }],
   });
+  expect(await store.registers.people(scope, { of: [customer.id] })).toEqual([]);
   const ticket = await openTicket(customer);
   expect(ticket.status, ticket.text).toBeLessThan(300);
   expect(await load(`编号,${columns}\nKH001,${row}`)).toMatchObject({ created: 0, unchanged: 1 });
@@ -261,8 +263,8 @@ test('a contract with another number does not silently replace one with the same
   expect((await send(file('HT-2'))).json.errors).toMatchObject([{ code: 'similar' }]);
 });
 
-test('a named owner replaces the assumed one, and a corrected address the old one', async () => {
-  await load('客户,联系人,邮箱\n明德,吴刚,wu@md.exampel');
+test('a newly named owner replaces the earlier one, and a corrected address the old one', async () => {
+  await load('客户,联系人,邮箱,负责人\n明德,吴刚,wu@md.exampel,吴刚');
   const { customer } = await load('客户,联系人,邮箱,负责人,邮箱\n明德,吴刚,wu@md.example,徐娜,xu@md.example');
   expect(customer.owners).toEqual(['徐娜']);
   expect((await store.registers.get(scope, 'customers', customer.id)).contacts).toEqual([

@@ -99,9 +99,6 @@ export const planOwners = (
       isOwner && (isListed || contact.email || !staff.some(({ name }) => name === contact.name)),
   );
   const bases = withBases(named.length > 0 ? named : entry.contacts, origin.owners ?? []);
-  const needsOne = named.length === 0 && !origin.owners && !stored.some(isOwner);
-  const assumed = needsOne ? entry.contacts.filter(({ contact }) => contact.email).slice(0, 1) : [];
-  for (const { cell } of assumed) note(cell, msg('workbook.ownerAssumed'));
 
   const replaced =
     named.length === 0 ? [] : (origin.owners ?? []).filter((base) => ![...bases.values()].includes(base));
@@ -111,7 +108,7 @@ export const planOwners = (
       origin.owners = origin.owners?.filter(({ id }) => id !== person.id);
     } else note(entry.cell, msg('workbook.ownerStays', { name: person.name }), 'kept');
 
-  for (const one of new Set([...named, ...assumed, ...bases.keys()])) {
+  for (const one of new Set([...named, ...bases.keys()])) {
     const base = bases.get(one);
     const old = stored.find(({ id, contacts }) =>
       base ? id === base.id : bothAre(contacts.email?.toLowerCase(), one.contact.email),

@@ -25,8 +25,6 @@ export const onboarding = {
   'workbook.tooLong': 'Shorten this to {max} characters.',
   'workbook.yesOrNo': 'Write yes or no instead of "{text}".',
   'workbook.whichOwner': 'Several contacts are named {name}. Add the column "Owner email".',
-  'workbook.ownerAssumed':
-    'No owner is named, so this contact will sign for the customer. To choose another, add the columns "Owner" and "Owner email".',
   'workbook.ownerStays': '{name} stays an owner until an administrator revokes the role.',
   'workbook.invitationCancelled': 'The import cancels the invitation to the former address {email}.',
   'workbook.inviteOwner':
@@ -42,7 +40,7 @@ export const onboarding = {
   'workbook.scheduleNotContinued':
     'The payment schedule of {id} does not fit this row’s fee, term or payment frequency, and is not continued.',
   'workbook.noOwner':
-    'There is no owner with an email address, so nobody can confirm or sign for this customer yet. Add the address here, or later on the customer’s page.',
+    'There is no owner with an email address, so nobody can confirm or sign for this customer yet. Fill in the columns "Owner" and "Owner email", or add the owner later on the customer’s page.',
   'workbook.noSite': 'No site is named, so one is created with the name of the customer.',
   'workbook.noStart': 'There is no start date, so the term is taken as whole years up to its end.',
   'workbook.noEnd': 'There is no end date, so the term is taken as one year.',

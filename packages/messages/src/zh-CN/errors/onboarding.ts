@@ -27,8 +27,6 @@ export const onboarding = {
   'workbook.tooLong': '内容过长，最多 {max} 个字符。',
   'workbook.yesOrNo': '无法识别“{text}”，请填写“是”或“否”。',
   'workbook.whichOwner': '有多位联系人名叫{name}，请增加“负责人邮箱”列加以区分。',
-  'workbook.ownerAssumed':
-    '未指定客户负责人，暂由该联系人代表客户签署。如需另行指定，请增加“负责人”和“负责人邮箱”列。',
   'workbook.ownerStays': '{name}仍是客户负责人，如需更换请由管理员撤销其角色。',
   'workbook.invitationCancelled': '导入后，发往原邮箱 {email} 的邀请即作废。',
   'workbook.inviteOwner':
@@ -42,7 +40,7 @@ export const onboarding = {
     '本合同只采用所选套餐的条款，不沿用上一份合同 {id}。如需沿用，请不要指定套餐。',
   'workbook.scheduleNotContinued': '合同 {id} 的付款计划与本行的年费、合同期或付款方式不符，未予沿用。',
   'workbook.noOwner':
-    '没有带邮箱的客户负责人，暂时无人能代表该客户确认或签署。可在表中补填邮箱，或导入后在客户页面补填。',
+    '没有带邮箱的客户负责人，暂时无人能代表该客户确认或签署。可在表中填写“负责人”和“负责人邮箱”列，或导入后在客户页面添加。',
   'workbook.noSite': '未填站点，按客户名称创建一个站点。',
   'workbook.noStart': '未填开始日期，按到期日倒推整年。',
   'workbook.noEnd': '未填到期日，合同期按一年计。',
