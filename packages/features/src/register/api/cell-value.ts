@@ -10,7 +10,7 @@ import { type DateOrder, instantText, parseTime } from '@perennial/tabular/dates
 import type { BilingualMessage } from '@perennial/tabular/error';
 import type { Column } from './columns.ts';
 
-/** `value` undefined: the cell is empty. */
+/** `value` undefined: the cell says `null`, which clears its field. */
 export type CellResult = { value: unknown } | { fault: BilingualMessage & { code: string } };
 
 export type CellContext = { dateOrder: DateOrder | undefined; timeZone: string; stored: unknown };
@@ -28,7 +28,13 @@ const synonyms: Record<string, string> = {
   'holidays': '节假日',
 };
 
-const placeholder = /^(-+|\/|无|暂无|n\/a|null)$/i;
+const placeholder = /^(-+|\/|无|暂无|n\/a)$/i;
+
+/** Such a cell changes nothing. Outside free text, a dash or 无 is a way of leaving a cell empty. */
+export const isEmptyCell = (text: string, { type, isList }: Column): boolean => {
+  const code = codeText(text);
+  return code === '' || ((type !== 'text' || isList) && placeholder.test(code));
+};
 
 export const choiceOf = (text: string, choices: readonly string[]): string =>
   choices.find((choice) =>
@@ -88,11 +94,10 @@ const rounded = (text: string): CellResult => ({
 
 export const cellValue = (text: string, column: Column, context: CellContext): CellResult => {
   const { type, isList } = column;
-  if (text === '') return { value: undefined };
+  if (/^null$/i.test(text)) return { value: undefined };
   if (type !== 'integer' && isCutNumber(text)) return rounded(text);
   if (type === 'text' && !isList) return { value: text };
   const code = codeText(text);
-  if (code === '' || placeholder.test(code)) return { value: undefined };
   if (type === 'json' || (isList && text.startsWith('["'))) return jsonOf(text);
   if (isList) {
     const items = text.split(/[;,，；、|/\r\n]/).map((item) => itemOf(item.trim(), column));

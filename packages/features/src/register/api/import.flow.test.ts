@@ -1,3 +1,4 @@
+import { sheetOf, xlsxOf } from '@perennial/tabular/testing/workbook';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openWorld, type World } from '../../testing/world.ts';
 
@@ -43,7 +44,17 @@ describe('an import changes only the columns that the file has', () => {
   });
 
   test.each<[string, string, string, string, string[]]>([
-    ['an empty cell clears its field', 'id,邮箱\nm-2,\n', '', 'text/csv', ['contacts.email']],
+    ['an empty cell changes nothing', 'id,姓名,角色,邮箱\nm-2,,,\n', '', 'text/csv', []],
+    ['nor does a dash or 无', 'id,角色,邮箱\nm-2,无,-\n', '', 'text/csv', []],
+    ['nor an empty string', '[{"id":"m-2","roles":"","contacts":{"email":""}}]', '', 'application/json', []],
+    ['null in a cell clears', 'id,邮箱\nm-2,null\n', '', 'text/csv', ['contacts.email']],
+    [
+      'replace clears an empty cell',
+      'id,name,角色,邮箱\nm-2,赵敏,manager,\n',
+      '&replace=true',
+      'text/csv',
+      ['contacts.email'],
+    ],
     ['a line that is cut off clears nothing', 'id,name,邮箱\nm-2,赵敏', '', 'text/csv', []],
     [
       'replace resets the others',
@@ -74,6 +85,33 @@ describe('an import changes only the columns that the file has', () => {
     expect(await row('customers', 'two')).toMatchObject({
       tier: 'premium',
       contacts: [contacts[0], { name: '马丽', phone: '021-1' }],
+    });
+  });
+
+  test('empty cells of a workbook keep the other people’s phone numbers', async () => {
+    await put('people', { ...manager('m-3'), contacts: { phone: '13800000003' } });
+    await put('people', manager('m-4'));
+    const sheet = sheetOf([
+      ['工号', '手机号', '邮箱'],
+      ['m-3', null, 'm3@vendor.example'],
+      ['m-4', '13800000004', ' '],
+    ]);
+    const { json } = await send('people', Buffer.from(xlsxOf({ sheets: { 人员: sheet } })));
+    expect(json.changes.map(({ id, field, old }) => [id, field, old])).toEqual([
+      ['m-3', 'contacts.email', null],
+      ['m-4', 'contacts.phone', null],
+    ]);
+  });
+
+  test('empty cells keep a customer’s contacts, and a number without a name goes to none of several', async () => {
+    const contacts = [{ name: '王芳', email: 'wf@k.example', phone: '021-2' }];
+    await put('customers', { id: 'kept', name: 'Kept', tier: 'premium', contacts });
+    const head = 'id,tier,联系人,邮箱,电话\n';
+    for (const line of ['kept,,,,', 'kept,,王芳,,', 'kept,,马丽,,']) await send('customers', head + line);
+    expect((await send('customers', `${head}kept,,,,021-3`)).status).toBe(422);
+    expect(await row('customers', 'kept')).toMatchObject({
+      tier: 'premium',
+      contacts: [...contacts, { name: '马丽' }],
     });
   });
 

@@ -13,8 +13,8 @@ const patched = (old: unknown, patch: Patch): Fields =>
 const isEmpty = (fields: Fields): boolean => Object.keys(fields).length === 0;
 
 /**
- * A row describes one contact of a list: the one with its name or email, or the first if the row names nobody. A new
- * name is added, unless the row has every column of the list's only contact.
+ * A row describes one contact of a list: the one with its name or email, or the only one if the row names nobody. A
+ * new name is added, unless the row gives every field of the list's only contact.
  */
 const mergeContact = (old: unknown, patch: Patch): unknown[] | undefined => {
   const contacts: unknown[] = Array.isArray(old) ? old : [];
@@ -23,8 +23,8 @@ const mergeContact = (old: unknown, patch: Patch): unknown[] | undefined => {
     contacts.findIndex((one) => given.get(key) !== undefined && memberOf(one, key) === given.get(key));
   let at = [indexBy('name'), indexBy('email')].find((i) => i !== -1);
   if (at === undefined) {
-    const isFirst = !given.has('name') || (given.has('email') && given.has('phone') && contacts.length === 1);
-    at = isFirst ? 0 : contacts.length;
+    const meansOnlyOne = !given.has('name') || (given.has('email') && given.has('phone'));
+    at = meansOnlyOne && contacts.length === 1 ? 0 : contacts.length;
   }
   // A successor does not inherit a subscription. The store keeps that of an unchanged address.
   const isReplaced = given.has('name') && indexBy('name') === -1;

@@ -8,10 +8,10 @@ import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import type { DateOrder } from '@perennial/tabular/dates';
 import { tooManyRows } from '@perennial/tabular/read-table';
-import { cellValue } from './cell-value.ts';
+import { cellValue, isEmptyCell } from './cell-value.ts';
 import { columnsOf } from './columns.ts';
 import { type ImportFile, type ImportRow, maxImportRows } from './import-file.ts';
-import { patchOf } from './merge.ts';
+import { type Patch, patchOf } from './merge.ts';
 
 const message = msg('register.rowList');
 
@@ -39,17 +39,14 @@ export const rowsOf = (
       site: textOf(memberOf(row, 'site')),
       // Dates, times and choices may be spelled as in a sheet.
       patch: (stored, timeZone, report) =>
-        patchOf(row).map(([name, given]) => {
+        patchOf(row).flatMap(([name, given]): Patch => {
           const column = columnsOf(register).get(name);
-          if (
-            typeof given !== 'string' ||
-            column === undefined ||
-            ['text', 'code', 'id'].includes(column.type)
-          )
-            return [name, given];
+          if (typeof given !== 'string' || column === undefined) return [[name, given]];
+          if (isEmptyCell(given, column)) return [];
+          if (['text', 'code', 'id'].includes(column.type)) return [[name, given]];
           const result = cellValue(given, column, { dateOrder, timeZone, stored: memberOf(stored, name) });
           if ('fault' in result) report(name, result.fault);
-          return [name, 'value' in result ? result.value : given];
+          return [[name, 'value' in result ? result.value : given]];
         }),
     }),
   );

@@ -9,7 +9,7 @@ import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
 import { placed } from '@perennial/tabular/error';
 import { readTable, type Table } from '@perennial/tabular/read-table';
 import { isZip } from '@perennial/tabular/workbook/open';
-import { cellValue, idOf } from './cell-value.ts';
+import { cellValue, idOf, isEmptyCell } from './cell-value.ts';
 import { type Column, columnsOf } from './columns.ts';
 import { headingsOf } from './headings.ts';
 import { type ImportFile, type ImportRow, maxImportRows } from './import-file.ts';
@@ -76,7 +76,7 @@ export const readSheet = async (
       patch: (stored, timeZone, report) =>
         Object.entries(values).flatMap(([name, text]): Patch => {
           const column = columns.get(name);
-          if (column === undefined || text === undefined) return [];
+          if (column === undefined || text === undefined || isEmptyCell(text, column)) return [];
           const old = name.split('.').reduce(memberOf, stored);
           const result = cellValue(text, column, { dateOrder, timeZone, stored: old });
           if ('fault' in result) report(name, result.fault);
