@@ -18,7 +18,6 @@ type Side = (typeof sides)[number];
 
 /** Whose a named record is, where it is not the customer's. */
 const vendors = new Set([
-  'GET /v1/advisories/:id',
   'GET /v1/calendars/:id',
   'GET /v1/calendars/:id/ics',
   'GET /v1/calendars/:id/impact',
@@ -43,8 +42,9 @@ const vendors = new Set([
   'GET /v1/releases/:id/artefacts',
   'GET /v1/releases/:id/compatibility',
 ]);
-/** The sample belongs to no ticket, is internal or is a third customer, so a customer's user never finds it. */
+/** The sample belongs to no ticket, is internal, affects no site or is a third customer, so a customer's user never finds it. */
 const staffOnly = new Set([
+  'GET /v1/advisories/:id',
   'GET /v1/customers/:id/account',
   'GET /v1/customers/:id/ledger',
   'GET /v1/customers/:id/payments',

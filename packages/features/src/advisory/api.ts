@@ -103,7 +103,11 @@ export const routes: Routes = (app, deps) => {
         dueAt,
       };
     };
-    return { vulnerabilities, viewOf };
+    const views = vulnerabilities.map(viewOf);
+    // Any other advisory would tell a customer where the vendor's other customers are vulnerable.
+    return scope.customer === undefined
+      ? views
+      : views.filter(({ sites }) => sites.some(({ verdict, since }) => verdict === 'affected' || since));
   };
 
   route(app, {
@@ -111,22 +115,20 @@ export const routes: Routes = (app, deps) => {
     path: '/v1/advisories',
     permission: 'site-security.read',
     summary: 'List advisories, the most urgent first',
-    description: 'Advisories that are aliases of each other are one item.',
+    description:
+      'Advisories that are aliases of each other are one item. A customer gets those that affect or affected its sites.',
     tag,
     query: listQuery,
     response: page(summarySchema),
     handle: async (c, { readQuery, respond }) => {
       const { site } = readQuery();
       if (site !== undefined) await siteOf(store, c.var.scope, site);
-      const { vulnerabilities, viewOf } = await load(c.var.scope, site);
-      const items = vulnerabilities
-        .map((one) => ({ ...viewOf(one), sites: [] }))
-        .toSorted(
-          (a, b) =>
-            (a.dueAt ?? Number.MAX_VALUE) - (b.dueAt ?? Number.MAX_VALUE) ||
-            b.unknownSites - a.unknownSites ||
-            severities.indexOf(a.severity) - severities.indexOf(b.severity),
-        );
+      const items = (await load(c.var.scope, site)).toSorted(
+        (a, b) =>
+          (a.dueAt ?? Number.MAX_VALUE) - (b.dueAt ?? Number.MAX_VALUE) ||
+          b.unknownSites - a.unknownSites ||
+          severities.indexOf(a.severity) - severities.indexOf(b.severity),
+      );
       return respond({ items });
     },
   });
@@ -140,10 +142,9 @@ export const routes: Routes = (app, deps) => {
     response: advisorySchema,
     handle: async (c, { respond }) => {
       const id = c.req.param('id');
-      const { vulnerabilities, viewOf } = await load(c.var.scope);
-      const found = vulnerabilities.find((one) => isNamed(one, id));
+      const found = (await load(c.var.scope)).find((one) => isNamed(one, id));
       if (!found) throw notFound(msg('record.notFound', { id }));
-      return respond(viewOf(found));
+      return respond(found);
     },
   });
 

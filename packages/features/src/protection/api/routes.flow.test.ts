@@ -337,6 +337,17 @@ test('an upgrade closes a patch deadline, but not one to a release without an SB
     { id: 'A-1', affectedSites: 1, unknownSites: 2 },
     { id: 'C-1' },
   ]);
+  const readBy = async (customer) => {
+    const grant = { role: 'customer-owner', customer, name: 'owner', expiresAt: world.clock.now + hour };
+    const headers = { authorization: `Bearer ${(await store.keys.create(scope, grant)).secret}` };
+    const list = await (await world.app.request('/v1/advisories', { headers })).json();
+    const one = await world.app.request('/v1/advisories/CVE-1', { headers });
+    return [list.items.map(({ id }) => id), one.status];
+  };
+  expect([await readBy('acme'), await readBy('bohai')]).toEqual([
+    [['A-1', 'C-1'], 200],
+    [[], 404],
+  ]);
   const { dueAt, ticket, matches } = await atAcme();
   expect([Date.parse(dueAt) - world.clock.now, matches[0].fixedIn]).toEqual([7 * 24 * hour, '2.0.0']);
 
@@ -359,4 +370,6 @@ test('an upgrade closes a patch deadline, but not one to a release without an SB
     { verdict: 'unaffected', closure: 'upgraded' },
     [{ name: 'cancel' }],
   ]);
+  await send('/v1/advisories', osv('D-1', { aliases: [] }));
+  expect(await readBy('acme')).toEqual([['A-1', 'C-1'], 200]);
 });
