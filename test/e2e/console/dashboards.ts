@@ -63,10 +63,14 @@ export const dashboardJourneys = (its: Its): void => {
   let connected: Promise<void> | undefined;
   const withErp = () => (connected ??= connectErp(its()));
 
-  test('a customer drills down, arranges a dashboard by keyboard, saves it and exports it', async () => {
+  test('a customer’s owner drills down, arranges a dashboard by keyboard, saves it and exports it', async () => {
     await withErp();
     const { visits, aside, scope } = its();
     await visits.become('customer');
+    await (await visits.open('/dashboards?id=warehouse'))
+      .getByText('No dashboard is shared with you')
+      .waitFor();
+    await visits.become('customer-owner');
     const page = await visits.open('/dashboards?id=warehouse');
     const button = (name: string | RegExp) => page.getByRole('button', { name }).first();
     await press(page, button(/^血糖试纸|^凝血检测试剂/));
@@ -83,9 +87,19 @@ export const dashboardJourneys = (its: Its): void => {
     await openDialog(page, button('Save as…'));
     await press(page, page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }));
     await page.waitForURL(/id=DB-/);
-    const [saved] = (await aside.store.dashboards.list(scope, { owner: 'wang-fang' })).items;
+    const [saved] = (await aside.store.dashboards.list(scope, { owner: 'ma-li' })).items;
     expect(saved).toMatchObject({ site, sharing: 'private', filters: { product: expect.any(String) } });
     expect([2, 8].map((i) => saved.charts[i].metric)).toEqual(['near-expiry-stock', 'customer-otif']);
+
+    await openDialog(page, button('Share'));
+    await page.getByRole('radio', { name: 'Own organisation' }).check();
+    await page.getByRole('dialog').getByLabel('Readers').first().click();
+    await page.getByRole('option', { name: '王芳' }).click();
+    await page.getByRole('dialog').getByLabel('Name').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
+    await expect
+      .poll(async () => (await aside.store.dashboards.get(scope, saved.no)).readers)
+      .toEqual(['wang-fang']);
 
     await button('Export').click();
     const [file] = await Promise.all([
@@ -93,6 +107,9 @@ export const dashboardJourneys = (its: Its): void => {
       page.getByRole('menuitem', { name: 'Excel' }).click(),
     ]);
     expect((await readFile(await file.path())).subarray(0, 2).toString()).toBe('PK');
+
+    await visits.become('customer');
+    await (await visits.open('/dashboards')).getByText('Near-expiry stock').first().waitFor();
   });
 
   test('the commands of metrics, mappings and dashboards', async () => {
@@ -118,7 +135,7 @@ export const dashboardJourneys = (its: Its): void => {
 
     await writeFile(join(folder, 'charts.yaml'), '- { metric: supplier-otd, kind: bar, by: supplier }');
     const { no } = JSON.parse(await run(`dashboard add Suppliers --site ${site} --template quality --json`));
-    await run(`dashboard update ${no} --charts charts.yaml --sharing team`);
+    await run(`dashboard update ${no} --charts charts.yaml --sharing team --no-readers`);
     expect(await run(`dashboard show ${no}`)).toMatch(/Supplier on-time delivery · Supplier +\d/);
     await run(`dashboard schedule ${no} --every week --to li-wei`);
     expect(await run(`dashboard send ${no}`)).toContain('li-wei');

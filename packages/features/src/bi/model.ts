@@ -74,7 +74,7 @@ export const resultsQuery = closed({
     .transform((list) => list.split(','))
     .pipe(z.array(z.enum(erpMetricIds)).max(erpMetricIds.length))
     .optional()
-    .describe('Separated by commas. Default: all'),
+    .describe('Separated by commas. Default: all that the caller may read'),
   by: z.enum(['total', ...groupings]).default('total'),
   format: z.enum(['json', 'csv']).default('json'),
 });
@@ -105,6 +105,11 @@ export const dashboardChange = closed({
   filters: filters.optional(),
   charts: charts.optional(),
   sharing: z.enum(sharings).optional(),
+  readers: z
+    .array(registerId)
+    .max(biLimits.recipients)
+    .optional()
+    .describe('The customer’s users who may read it and the rows behind its metrics, besides the owners'),
   archived: z.boolean().optional(),
   delivery: closed({
     every: z.enum(cadences),

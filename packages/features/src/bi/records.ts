@@ -10,6 +10,7 @@ import {
   type MappingVersion,
   type MetricMapping,
   maySee,
+  readerByRole,
 } from './rules.ts';
 
 const named = (name: 'metric-mapping' | 'metric-mapping-version' | 'dashboard' | 'dashboard-report') => ({
@@ -31,8 +32,8 @@ const shown = {
   permissions: { read: 'dashboard.read', write: 'dashboard.write' },
 } as const;
 
-const isShared = (record: Dashboard | DashboardReport, { actor, customer }: Scope): boolean =>
-  maySee(record, { id: actor.id, customer });
+const isShared = (record: Dashboard | DashboardReport, scope: Scope): boolean =>
+  maySee(record, readerByRole(scope));
 
 export const metricMapping: RecordType<MetricMapping> = {
   ...named('metric-mapping'),

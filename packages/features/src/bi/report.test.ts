@@ -4,8 +4,8 @@ import { scopeOf } from '@perennial/reporting/testing/scopes';
 import readExcelFile from 'read-excel-file/node';
 import { expect, test } from 'vitest';
 
-const get = (file, no) =>
-  routesFor(scopeOf('customer', 'acme')).app.request(`/exports/${file}?no=${no}&lang=en`);
+const get = (file, no, role = 'customer-owner') =>
+  routesFor(scopeOf(role, 'acme')).app.request(`/exports/${file}?no=${no}&lang=en`);
 
 test('a workbook has numbers, leaves a missing figure empty, and keeps every digit of a large sum', async () => {
   const [overview, counts] = await readExcelFile(
@@ -24,6 +24,11 @@ test('the printed report says what is missing, and a private one is not found', 
   for (const text of ['99.9%', 'Not mapped for this site', '2026-04-01 01:00 Asia/Shanghai', ': &lt;b&gt;'])
     expect(page).toContain(text);
   expect((await get('dashboard.pdf', 'BR-1002')).status).toBe(404);
+});
+
+test('a user whom no dashboard names gets the report in no format', async () => {
+  for (const format of ['pdf', 'xlsx', 'html', 'json'])
+    expect((await get(`dashboard.${format}`, 'BR-1001', 'customer')).status).toBe(404);
 });
 
 test('an assessment shows cost, payback and its signer, and its JSON has the printed hash', async () => {

@@ -15,9 +15,9 @@ import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
 import { defineReport } from '../report.ts';
 import type { Store } from '../store.ts';
+import { mayOpenReport, type ReaderStore } from './actions/readers.ts';
 import { dashboardDocument } from './report/document.ts';
 import { dashboardSheets } from './report/sheets.ts';
-import { maySee } from './rules.ts';
 
 const dashboardFormats = [...reportFormats, 'xlsx'] as const;
 
@@ -25,13 +25,13 @@ const dashboardFormats = [...reportFormats, 'xlsx'] as const;
 const dashboardExport =
   (
     format: (typeof dashboardFormats)[number],
-    deps: FileDeps & { store: Pick<Store, 'dashboardReports'> },
+    deps: FileDeps & { store: ReaderStore & Pick<Store, 'dashboardReports'> },
   ): Handler<{ Variables: { scope: Scope } }> =>
   async (c) => {
     const { scope } = c.var;
     const { no, lang } = readQuery(c, numberedQuery);
     const report = await deps.store.dashboardReports.get(scope, no);
-    if (!report || !maySee(report, { id: scope.actor.id, customer: scope.customer }))
+    if (!report || !(await mayOpenReport(deps.store, scope, report)))
       throw notFound(msg('record.notFound', { id: no }));
     const { name, customer, filters, charts, results } = report;
     const text = canonicalText({ v: 1, no, name, customer, filters, charts, results });

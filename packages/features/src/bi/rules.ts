@@ -1,5 +1,5 @@
 /** The catalogue of metrics on a customer's ERP data, and the dashboards that show them. */
-import type { Role } from '@perennial/domain/scope/rules';
+import type { Role, Scope } from '@perennial/domain/scope/rules';
 
 export const dimensions = ['warehouse', 'product', 'supplier', 'customer', 'step', 'category'] as const;
 export type Dimension = (typeof dimensions)[number];
@@ -173,14 +173,25 @@ export type Audience = {
   owner: string;
   side: 'vendor' | 'customer';
   sharing: (typeof sharings)[number];
+  /** Of a dashboard: the customer's users whom sharing reaches, besides its owners. */
+  readers?: string[] | undefined;
 };
 
-/** `customer` is set for a customer's user. */
-export const maySee = (
-  of: Audience,
-  { id, customer }: { id: string; customer?: string | undefined },
-): boolean => {
+/** `customer` is set for a customer's user, and `needsNaming` unless that user is an owner. */
+export type Reader = { id: string; customer?: string | undefined; needsNaming: boolean };
+
+export const readerByRole = ({ actor, customer }: Scope): Reader => {
+  const roles: readonly string[] = actor.roles ?? [actor.role];
+  return {
+    id: actor.id,
+    customer,
+    needsNaming: roles.includes('customer') && !roles.includes('customer-owner'),
+  };
+};
+
+export const maySee = (of: Audience, { id, customer, needsNaming }: Reader): boolean => {
   if (customer !== undefined && customer !== of.customer) return false;
+  if (needsNaming && !of.readers?.includes(id)) return false;
   const isSameSide = (customer === undefined) === (of.side === 'vendor');
   return of.sharing === 'everyone' || (isSameSide && (of.sharing === 'team' || of.owner === id));
 };

@@ -79,6 +79,7 @@ const repositoryOf = (records) => ({
 });
 
 export const biRecords = {
+  dashboards: { list: async () => ({ items: [] }) },
   dashboardReports: repositoryOf([
     report,
     { ...report, no: 'BR-1002', owner: 'somebody', sharing: 'private' },

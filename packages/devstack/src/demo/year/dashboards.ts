@@ -68,7 +68,9 @@ const seed = async (past: Past, { runQueries }: DemoErp): Promise<void> => {
       });
     const delivery = { every: 'month' as const, day: 1, hour: 10, to };
     // The recipients got their roles after the history ended.
-    await past.at(Date.now(), () => changeDashboard(deps, scope, dashboard, { delivery }));
+    await past.at(Date.now(), () =>
+      changeDashboard(deps, scope, dashboard, { delivery, readers: ['wang-fang'] }),
+    );
   }
 };
 

@@ -4,7 +4,7 @@ import { may } from '@perennial/domain/access/policy';
 import { mayCall } from '@perennial/domain/access/rules';
 import { DomainError, invalidField, notFound } from '@perennial/domain/errors';
 import type { RegisterRow } from '@perennial/domain/register/schema';
-import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { msg } from '@perennial/messages/message';
 import type { Session } from '@perennial/store/core/transaction';
@@ -13,18 +13,17 @@ import type { Store } from '../../store.ts';
 import type { DashboardChange, dashboardBody } from '../model.ts';
 import { templates } from '../rules/templates.ts';
 import { nextDelivery } from '../rules/timetable.ts';
-import { type Audience, type Dashboard, maySee } from '../rules.ts';
+import { type Audience, type Dashboard, maySee, type Reader } from '../rules.ts';
 import { findSite, type QueryDeps } from './query.ts';
+import { personAsReader, readerOf } from './readers.ts';
 
 type Deps = Pick<QueryDeps, 'store' | 'now'>;
 type Person = RegisterRow<'people'>;
 
-export const isVisible = (of: Audience, { actor, customer }: Scope): boolean =>
-  maySee(of, { id: actor.id, customer });
-
 /** Its owner, and for a shared one those who manage the dashboards of the owner's organisation. */
-export const mayEdit = (of: Audience, scope: Scope): boolean =>
-  isVisible(of, scope) &&
+export const mayEdit = (of: Audience, scope: Scope, reader: Reader): boolean =>
+  !reader.needsNaming &&
+  maySee(of, reader) &&
   (scope.customer === undefined) === (of.side === 'vendor') &&
   (of.owner === scope.actor.id || may(scope, 'dashboard.manage'));
 
@@ -38,25 +37,28 @@ export const audienceOf = (scope: Scope, customer: string, sharing: Audience['sh
 /** @throws DomainError `notFound`, also for one that is not shared with the caller. */
 export const findDashboard = async (store: Store, scope: Scope, no: string): Promise<Dashboard> => {
   const found = await store.dashboards.get(scope, no);
-  if (!found || !isVisible(found, scope)) throw notFound(msg('record.notFound', { id: no }));
+  if (!found || !maySee(found, await readerOf(store, scope)))
+    throw notFound(msg('record.notFound', { id: no }));
   return found;
 };
 
-export const requireEditor = (dashboard: Dashboard, scope: Scope): void => {
-  if (!mayEdit(dashboard, scope))
+export const requireEditor = async (store: Store, scope: Scope, dashboard: Dashboard): Promise<void> => {
+  if (!mayEdit(dashboard, scope, await readerOf(store, scope)))
     throw new DomainError('auth.forbidden', msg('bi.notOwner', { no: dashboard.no }));
 };
 
-/** The active people who may open it. */
-export const viewersOf = async (
-  store: Store,
-  { tenant, requestId }: Scope,
-  of: Audience,
-): Promise<Person[]> => {
-  const vendor = { tenant, requestId, actor: systemActor };
-  const people = await findRecipients(store, vendor, { roles: mayCall['dashboard.read'] });
-  return people.filter((person) => maySee(of, person));
+/** The active people who may open it. Whoever is not named must still hold their role when a report is sent. */
+export const viewersOf = async (store: Store, scope: Scope, of: Audience): Promise<Person[]> => {
+  const roles = mayCall['dashboard.read'].filter((role) => role !== 'customer');
+  const people = await findRecipients(store, vendorOf(scope), { roles, named: of.readers });
+  return people.filter((person) => maySee(of, personAsReader(person)));
 };
+
+/** The customer's active people who see a dashboard only if it names them. */
+export const readerChoices = async (store: Store, scope: Scope, { customer }: Audience): Promise<Person[]> =>
+  (await findRecipients(store, vendorOf(scope), { of: [customer] })).filter(
+    (person) => personAsReader(person).needsNaming,
+  );
 
 /** A customer's user sends to colleagues only. */
 export const recipientChoices = async (store: Store, scope: Scope, of: Audience): Promise<Person[]> =>
@@ -94,6 +96,7 @@ export const createDashboard = async (
   key: string,
 ): Promise<Dashboard> => {
   const audience = audienceOf(scope, (await findSite(store, scope, given.site)).customer, sharing);
+  if ((await readerOf(store, scope)).needsNaming) throw new DomainError('auth.forbidden', msg('bi.readOnly'));
   const draft = {
     ...given,
     ...audience,
@@ -111,11 +114,18 @@ export const changeDashboard = async (
   found: Dashboard,
   change: DashboardChange,
 ): Promise<Dashboard> => {
-  requireEditor(found, scope);
+  await requireEditor(store, scope, found);
   const { rev, archived, delivery: given, name, period, filters, charts, sharing = found.sharing } = change;
   const { no } = found;
+  const readers = change.readers && [...new Set(change.readers)];
+  const audience = { ...found, sharing, readers: readers ?? found.readers };
+  if (readers) {
+    const viewers = await viewersOf(store, scope, audience);
+    const person = readers.find((id) => !viewers.some((one) => one.id === id && one.customer));
+    if (person !== undefined) throw invalidField('/readers', 'notAllowed', msg('bi.reader', { person }));
+  }
   if (given) {
-    const allowed = await recipientChoices(store, scope, { ...found, sharing });
+    const allowed = await recipientChoices(store, scope, audience);
     const person = given.to.find((id) => !allowed.some((one) => one.id === id));
     if (person !== undefined)
       throw invalidField('/delivery/to', 'notAllowed', msg('bi.recipient', { person }));
@@ -136,12 +146,15 @@ export const changeDashboard = async (
       filters: filters ?? old.filters,
       charts: charts ?? old.charts,
       sharing: change.sharing ?? old.sharing,
+      readers: readers ?? old.readers,
       delivery: archived || delivery === null ? undefined : (delivery ?? old.delivery),
       archivedAt: archived === false ? undefined : (old.archivedAt ?? (archived ? now() : undefined)),
     };
     isFirstHandOver = isHandedOver(record) && old.publishedAt === undefined;
     if (isFirstHandOver) record.publishedAt = now();
-    const changes = (['name', 'period', 'filters', 'charts', 'sharing', 'delivery', 'archivedAt'] as const)
+    const changes = (
+      ['name', 'period', 'filters', 'charts', 'sharing', 'readers', 'delivery', 'archivedAt'] as const
+    )
       .map((field) => ({
         path: `/${field}`,
         old: canonicalText(old[field] ?? null),

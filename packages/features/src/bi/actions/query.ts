@@ -29,6 +29,7 @@ import {
   type Results,
   type View,
 } from '../rules.ts';
+import { requireReadable } from './readers.ts';
 
 export type QueryDeps = { store: Store; now: () => number; runQueries: RunQueries };
 
@@ -184,8 +185,14 @@ export const figuresAt = async (
   });
 };
 
-const open = async ({ store, now }: QueryDeps, scope: Scope, view: View) => {
+const open = async (
+  { store, now }: QueryDeps,
+  scope: Scope,
+  view: View,
+  asked: readonly Pick<Question, 'metric'>[],
+) => {
   const [site, mappings] = await Promise.all([findSite(store, scope, view.site), mappingsOf(store, scope)]);
+  await requireReadable(store, scope, site.id, asked);
   const mapping = isConnected(site) ? mappingAt(mappings, site) : undefined;
   return { mapping, setting: { ...settingOf(site, view.period, now()), file: mapping?.file } };
 };
@@ -196,7 +203,7 @@ export const queryMetrics = async (
   view: View,
   questions: readonly Question[],
 ): Promise<Results> => {
-  const { mapping, setting } = await open(deps, scope, view);
+  const { mapping, setting } = await open(deps, scope, view, questions);
   const figures = await figuresAt(deps, scope.tenant, setting, questions, view.filters);
   return {
     site: view.site,
@@ -229,7 +236,7 @@ export const queryRows = async (
   view: View,
   metric: ErpMetricId,
 ): Promise<MetricRows> => {
-  const setting = narrowed((await open(deps, scope, view)).setting, metric);
+  const setting = narrowed((await open(deps, scope, view, [{ metric }])).setting, metric);
   const split = splitFilters(setting, metric, view.filters);
   const none = { ...setting.days, ...split, columns: [], rows: [], truncated: false };
   const statement = setting.file && statementsOf(setting.file, metric)?.rows;

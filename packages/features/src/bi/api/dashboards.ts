@@ -14,15 +14,16 @@ import {
   changeDashboard,
   createDashboard,
   findDashboard,
-  isVisible,
   mayEdit,
+  readerChoices,
   recipientChoices,
   requireEditor,
 } from '../actions/dashboards.ts';
 import { saveReport, sendDashboard } from '../actions/deliver.ts';
 import { findSite, queryMetrics } from '../actions/query.ts';
+import { mayOpenReport, readerOf } from '../actions/readers.ts';
 import { dashboardBody, dashboardChange, reportBody } from '../model.ts';
-import type { Dashboard } from '../rules.ts';
+import { type Dashboard, maySee } from '../rules.ts';
 import { biDeps, tag } from './deps.ts';
 import { dashboardSchema, reportSchema, reportSummarySchema } from './responses.ts';
 
@@ -35,14 +36,20 @@ const reportsQuery = closed({
   cursor: z.string().max(4_000).optional(),
 });
 const list = z.object({ items: z.array(dashboardSchema) });
-const people = z.object({ items: z.array(z.object({ id: z.string(), name: z.string() })) });
+const people = z.array(z.object({ id: z.string(), name: z.string() }));
+const viewers = z.object({
+  items: people,
+  readerChoices: people.describe('Those who can be named as `readers`'),
+});
 const reports = page(reportSummarySchema);
-
-const viewOf = (dashboard: Dashboard, scope: Scope) => ({ ...dashboard, mayEdit: mayEdit(dashboard, scope) });
 
 export const dashboardRoutes: Routes = (app, given) => {
   const deps = biDeps(given);
   const { store, now } = deps;
+  const viewOf = async (dashboard: Dashboard, scope: Scope) => ({
+    ...dashboard,
+    mayEdit: mayEdit(dashboard, scope, await readerOf(store, scope)),
+  });
   const reading = { method: 'get', permission: 'dashboard.read', tag } as const;
   const writing = { method: 'post', permission: 'dashboard.write', tag, response: dashboardSchema } as const;
   const metered =
@@ -58,10 +65,11 @@ export const dashboardRoutes: Routes = (app, given) => {
       const { scope } = c.var;
       const { site, archived = false } = readQuery();
       const { items } = await store.dashboards.list(scope, { site });
+      const reader = await readerOf(store, scope);
       const visible = items.filter(
-        (one) => isVisible(one, scope) && (one.archivedAt !== undefined) === archived,
+        (one) => maySee(one, reader) && (one.archivedAt !== undefined) === archived,
       );
-      return respond({ items: visible.map((one) => viewOf(one, scope)) });
+      return respond({ items: visible.map((one) => ({ ...one, mayEdit: mayEdit(one, scope, reader) })) });
     },
   });
   route(app, {
@@ -71,16 +79,19 @@ export const dashboardRoutes: Routes = (app, given) => {
     summary: 'Get one dashboard. Its figures come from `/v1/bi/query`',
     response: dashboardSchema,
     handle: async (c, { respond }) =>
-      respond(viewOf(await findDashboard(store, c.var.scope, c.req.param('no')), c.var.scope)),
+      respond(await viewOf(await findDashboard(store, c.var.scope, c.req.param('no')), c.var.scope)),
   });
   route(app, {
     ...reading,
     path: '/v1/dashboards/:no/viewers',
-    summary: 'List the people that the caller can have a dashboard sent to',
-    response: people,
+    summary: 'List the people that the caller can have a dashboard sent to, or name as its readers',
+    response: viewers,
     handle: async (c, { respond }) => {
       const dashboard = await findDashboard(store, c.var.scope, c.req.param('no'));
-      return respond({ items: await recipientChoices(store, c.var.scope, dashboard) });
+      return respond({
+        items: await recipientChoices(store, c.var.scope, dashboard),
+        readerChoices: await readerChoices(store, c.var.scope, dashboard),
+      });
     },
   });
   route(app, {
@@ -100,7 +111,7 @@ export const dashboardRoutes: Routes = (app, given) => {
         now(),
         createDashboard(deps, scope, body, requestKey(c, body)),
       );
-      return respond(viewOf(created, scope), 201);
+      return respond(await viewOf(created, scope), 201);
     },
   });
   route(app, {
@@ -119,7 +130,7 @@ export const dashboardRoutes: Routes = (app, given) => {
         now(),
         changeDashboard(deps, scope, found, await readBody()),
       );
-      return respond(viewOf(changed, scope));
+      return respond(await viewOf(changed, scope));
     },
   });
   route(app, {
@@ -131,7 +142,7 @@ export const dashboardRoutes: Routes = (app, given) => {
     handle: async (c, { respond }) => {
       const { scope } = c.var;
       const found = await findDashboard(store, scope, c.req.param('no'));
-      requireEditor(found, scope);
+      await requireEditor(store, scope, found);
       const sent = await sendDashboard(deps, scope, found, requestKey(c, found.no));
       if (!sent) throw invalidField('/delivery', 'missing', msg('bi.noDelivery', { no: found.no }));
       return respond(sent);
@@ -168,7 +179,8 @@ export const dashboardRoutes: Routes = (app, given) => {
     handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { items, nextCursor } = await store.dashboardReports.list(scope, readQuery());
-      return respond({ items: items.filter((one) => isVisible(one, scope)), nextCursor });
+      const isOpen = await Promise.all(items.map((one) => mayOpenReport(store, scope, one)));
+      return respond({ items: items.filter((_, i) => isOpen[i]), nextCursor });
     },
   });
   route(app, {
@@ -179,7 +191,8 @@ export const dashboardRoutes: Routes = (app, given) => {
     handle: async (c, { respond }) => {
       const id = c.req.param('no');
       const report = await store.dashboardReports.get(c.var.scope, id);
-      if (!report || !isVisible(report, c.var.scope)) throw notFound(msg('record.notFound', { id }));
+      if (!report || !(await mayOpenReport(store, c.var.scope, report)))
+        throw notFound(msg('record.notFound', { id }));
       return respond(report);
     },
   });

@@ -10,17 +10,21 @@ import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { findSite, mappingsOf, queryMetrics, queryRows } from '../actions/query.ts';
+import { readableMetrics, readerOf } from '../actions/readers.ts';
 import { allSites } from '../actions/save-mapping.ts';
 import { queryBody, resultsQuery, rowsQuery } from '../model.ts';
 import { metricCatalogue } from '../rules/catalogue.ts';
 import { boundMetrics, isConnected, mappingAt } from '../rules/mapping.ts';
 import { resultCells, resultRows } from '../rules/table.ts';
-import { biLimits, erpMetricIds, type Figure } from '../rules.ts';
+import { biLimits, type Figure } from '../rules.ts';
 import { biDeps, tag } from './deps.ts';
 import { definitionSchema, resultRowSchema, resultsSchema, rowsSchema, siteSchema } from './responses.ts';
 
 const definitions = z.object({ items: z.array(definitionSchema) });
-const sites = z.object({ items: z.array(siteSchema) });
+const sites = z.object({
+  items: z.array(siteSchema),
+  needsNaming: z.boolean().describe('The caller reads only the dashboards that name them'),
+});
 const flat = z.object({ items: z.array(resultRowSchema) });
 
 /** A program would take an unfiltered figure for the one that it asked for. */
@@ -76,7 +80,7 @@ export const metricRoutes: Routes = (app, given) => {
             : [];
           return { ...site, connected: isConnected(site), mapping: id, metrics };
         });
-      return respond({ items });
+      return respond({ items, needsNaming: (await readerOf(store, scope)).needsNaming });
     },
   });
   route(app, {
@@ -101,7 +105,8 @@ export const metricRoutes: Routes = (app, given) => {
     orFile: 'text/csv',
     handle: async (c, { readQuery, respond }) => {
       const { site, period, metric: named, by, format, ...filters } = readQuery();
-      const questions = (named ?? erpMetricIds).map((metric) => ({
+      const metrics = named ?? (await readableMetrics(store, c.var.scope, site)) ?? [];
+      const questions = metrics.map((metric) => ({
         metric,
         by: by === 'total' ? ('month' as const) : by,
       }));

@@ -175,6 +175,7 @@ export const dashboardSchema = model('Dashboard', {
   charts: z.array(chart),
   rev: z.number(),
   mayEdit: z.boolean(),
+  readers: z.array(z.string()).optional(),
   delivery: z
     .object({
       every: z.enum(cadences),

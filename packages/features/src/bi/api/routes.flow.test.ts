@@ -3,11 +3,13 @@ import { agentChecks } from '@perennial/connectors/probe/agent-checks';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
 import { localShell } from '@perennial/connectors/upgrade/shell/local';
+import { personRow } from '@perennial/domain/register/schema';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { queryRunner } from '../../check-set/actions/run-queries.ts';
 import { openPreventive } from '../../testing/preventive.ts';
 import { aSiteAgent } from '../../testing/site-agents.ts';
 import { deliverIfDue } from '../actions/deliver.ts';
+import { readableMetrics } from '../actions/readers.ts';
 import { reportEvidence } from '../evidence.ts';
 
 const yaml = (sql = 'SELECT day, warehouse, ok AS numerator, 1 AS denominator FROM counts') => `product: erp
@@ -146,6 +148,79 @@ test('sharing decides who sees, changes and receives a dashboard', async () => {
   expect((await t.say('lei', 'GET', '/v1/dashboards')).json.items.map((one) => one.no)).not.toContain(
     theirs.no,
   );
+});
+
+test('a customer’s user reads only the metrics of the dashboards that name them', async () => {
+  const kim = personRow.parse({ id: 'kim', name: 'Kim', customer: 'acme', roles: ['customer'] });
+  await t.store.registers.put(t.scope, 'people', [kim], 'test');
+  const grant = {
+    role: 'customer',
+    customer: 'acme',
+    person: 'kim',
+    name: 'kim',
+    expiresAt: t.clock.now + 1e9,
+  };
+  const { secret } = await t.store.keys.create(t.scope, grant);
+  const call = (path, body?) =>
+    t.world.app.request(`/v1/${path}`, {
+      headers: { 'authorization': `Bearer ${secret}`, 'content-type': 'application/json' },
+      ...(body && { method: 'POST', body: JSON.stringify(body) }),
+    });
+  const stock = { ...view, name: 'Stock', charts: [{ metric: 'stock-accuracy' }] };
+  const { no } = await create('owen', { ...stock, sharing: 'team' });
+  const change = (body) => t.post('owen', `/v1/dashboards/${no}`, body);
+  // What earlier releases let any user save.
+  const { no: _, ...saved } = await t.store.dashboardReports.get(
+    t.scope,
+    (await t.post('owen', '/v1/dashboard-reports', stock)).json.no,
+  );
+  const report = await t.store.dashboardReports.create(t.scope, { ...saved, key: 'old', owner: 'kim' });
+  const at = '?site=acme-shanghai&period=2025';
+  const statuses = async () =>
+    (
+      await Promise.all([
+        call('bi/query', { ...view, charts: stock.charts }),
+        call(`bi/results${at}&format=csv`),
+        call(`bi/rows${at}&metric=stock-accuracy`),
+        call('dashboard-reports', stock),
+        call(`dashboards/${no}`),
+        call(`dashboard-reports/${report.no}`),
+      ])
+    ).map(({ status }) => status);
+  const refused = [403, 403, 403, 403, 404, 404];
+  expect(await statuses()).toEqual(refused);
+  for (const list of ['dashboards', 'dashboard-reports', 'lookup?q=Stock'])
+    expect((await (await call(list)).json()).items).toEqual([]);
+  expect((await change({ delivery: { every: 'day', to: ['kim'] } })).status).toBe(422);
+  for (const body of [{ readers: ['bo'] }, { readers: ['ann'] }, { readers: ['kim'], sharing: 'private' }])
+    expect((await change(body)).json.errors).toMatchObject([{ path: '/readers' }]);
+
+  await change({ readers: ['kim'], delivery: { every: 'day', to: ['kim', 'owen'] } });
+  expect(await statuses()).toEqual([200, 200, 200, 201, 200, 200]);
+  const others = [
+    call('bi/query', view),
+    call(`bi/rows${at}&metric=trace-time`),
+    call('dashboards', stock),
+    call(`dashboards/${no}`, { readers: [] }),
+  ];
+  expect((await Promise.all(others)).map(({ status }) => status)).toEqual([403, 403, 403, 403]);
+
+  await change({ readers: [] });
+  expect(await statuses()).toEqual(refused);
+  expect((await t.post('owen', `/v1/dashboards/${no}/send`)).json.to).toEqual(['owen']);
+  await change({ readers: ['kim'], archived: true });
+  expect((await call('bi/query', { ...view, charts: stock.charts })).status).toBe(403);
+});
+
+test('an owner who signs in with a mailed code reads every metric', async () => {
+  const signedIn = (id) => ({
+    ...t.scope,
+    customer: 'acme',
+    contacts: { email: `${id}@example.com` },
+    actor: { id, kind: 'customer', role: 'customer' },
+  });
+  expect(await readableMetrics(t.store, signedIn('owen'), 'acme-shanghai')).toHaveLength(15);
+  expect(await readableMetrics(t.store, signedIn('contact-1'), 'acme-shanghai')).toBeUndefined();
 });
 
 test('a handover draws once; a delivery survives an outage, is sent once, and only to those who still may see it', async () => {

@@ -3,7 +3,7 @@ import { readData } from '@perennial/cli-kit/files/data';
 import type { BodyOf } from '@perennial/cli-kit/http/api';
 import { download } from '@perennial/cli-kit/http/reporting';
 import { choice, integer } from '@perennial/cli-kit/options/common';
-import { formatTime, paragraphs } from '@perennial/cli-kit/output/format';
+import { formatTime, labelled, lines, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Dashboard, MetricResults } from '@perennial/client/client';
 import { chartTitle, figureNotes, valueText } from '../messages.ts';
@@ -19,7 +19,11 @@ const rowOf = ({ no, name, site, period, sharing, delivery }: Dashboard) => ({
   state: words()(`sharing.${sharing}`),
   due: formatTime(delivery?.nextAt),
 });
-const sheet = (one: Dashboard): string => facts(rowOf(one));
+const sheet = (one: Dashboard): string =>
+  lines(
+    facts(rowOf(one)),
+    ...(one.readers?.length ? [labelled(words()('readers'), one.readers.join(', '))] : []),
+  );
 
 const figuresTable = (charts: Dashboard['charts'], { figures }: MetricResults): string =>
   table(
@@ -82,8 +86,15 @@ export const addDashboards: AddCommands = (program, cli) => {
     .option('--period <period>')
     .addOption(filterOption())
     .addOption(choice('--sharing <with>', sharings))
-    .action(async (no, { charts, filter: filters, ...given }) =>
-      change(no, { ...given, filters, charts: await chartsIn(charts) }),
+    .option('--readers <person...>')
+    .option('--no-readers')
+    .action(async (no, { charts, filter: filters, readers, ...given }) =>
+      change(no, {
+        ...given,
+        filters,
+        readers: readers === false ? [] : readers,
+        charts: await chartsIn(charts),
+      }),
     );
   numbered('schedule')
     .addOption(choice('--every <interval>', cadences).makeOptionMandatory())

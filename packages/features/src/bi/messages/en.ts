@@ -46,8 +46,13 @@ export const errors = {
   'bi.noRows': 'The rows of {metric} are not available ({state}).',
   'bi.notOwner': 'Only the owner of dashboard {no} can change it. Save a copy instead.',
   'bi.changed': 'Somebody has changed {no} since you opened it. Reload it and repeat your change.',
+  'bi.notNamed':
+    'These ERP figures are not shared with you. Ask your company’s owner or the vendor to name you as a reader of a dashboard that shows them.',
+  'bi.readOnly': 'Only your company’s owner and the vendor can save dashboards.',
+  'bi.reader':
+    '{person} cannot be a reader. Choose an active user of the customer, and share the dashboard with the customer.',
   'bi.recipient':
-    '{person} cannot see this dashboard. Share it with them first, or remove them from the recipients.',
+    '{person} cannot see this dashboard. Share it and name them as a reader, or remove them from the recipients.',
   'bi.noDelivery': 'Dashboard {no} has no recipients. Schedule its delivery first.',
   'bi.noCharts': 'Add a chart before you schedule the dashboard’s delivery.',
 } as const;
@@ -92,6 +97,8 @@ export const help = {
   'dashboard add --template': 'take the charts from this template',
   'dashboard update': 'change or share a dashboard',
   'dashboard update --name': 'its name',
+  'dashboard update --readers': 'the customer’s users who may read it, besides the owners',
+  'dashboard update --no-readers': 'remove all readers',
   'dashboard schedule': 'have it sent regularly',
   'dashboard schedule --every': 'how often',
   'dashboard schedule --day': 'day of the month, or of the week from Monday',
@@ -246,6 +253,7 @@ export const texts = {
   'untried': 'Not tried: it applies to no site with a direct database connection',
   'rowsCut': 'Only the first {n, number} rows are shown. Choose a shorter period or add a filter.',
   'cli.filter': 'Use NAME=VALUE, with one of {names}.',
+  'readers': 'Readers',
   'sharing.private': 'Private',
   'sharing.team': 'Own organisation',
   'sharing.everyone': 'Vendor and customer',

@@ -52,7 +52,12 @@ export const seed = async (world, word) => {
     openedAt: clock.now,
   };
   const results = { site: 'acme-only', from: '2026-01-01', to: '2026-01-31', at: clock.now, figures: [] };
-  const dashboard = await store.dashboards.create(scope, { ...shared, site: 'acme-only', period: '2020' });
+  const dashboard = await store.dashboards.create(scope, {
+    ...shared,
+    site: 'acme-only',
+    period: '2020',
+    readers: ['li.wei'],
+  });
   const report = await store.dashboardReports.create(scope, {
     ...shared,
     siteName: word,

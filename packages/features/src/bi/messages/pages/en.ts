@@ -16,6 +16,10 @@ export const pages = {
   'number': 'Number',
   'share': 'Share',
   'sharing': 'Who can see it',
+  'readers.hint':
+    'Besides the customer’s owners, only these of its users see the dashboard and the ERP rows behind its metrics.',
+  'notNamed': 'No dashboard is shared with you',
+  'notNamed.about': 'Your company’s owner or the vendor can name you as a reader of a dashboard.',
   'sharing.draws': 'The first sharing with the customer counts as one report under their contract.',
   'archive': 'Archive',
   'archive.about': 'The dashboard is hidden and no longer sent. Its reports stay.',

@@ -60,14 +60,46 @@ export const SaveAs = ({ shown, isPrimary }: { shown: Shown; isPrimary?: boolean
   );
 };
 
-export const Share = ({ dashboard: { no, name, sharing } }: { dashboard: Dashboard }) => {
+const useViewers = ({ no, rev }: Dashboard) =>
+  useQuery({
+    queryKey: ['dashboards', no, 'viewers', rev],
+    queryFn: ({ signal }) => api.get('/v1/dashboards/{no}/viewers', { params: { no }, signal }),
+  }).data;
+
+export const Share = ({ dashboard }: { dashboard: Dashboard }) => {
+  const { no, name, side, sharing, readers = [] } = dashboard;
   const s = useMessages(biPages);
+  const r = useMessages(biMessages);
+  const people = useViewers(dashboard)?.readerChoices;
+  const reachesCustomer = (values: Values): boolean =>
+    values.sharing === 'everyone' || (values.sharing === 'team' && side === 'customer');
+  const fields: Field[] = [
+    ...useNameFields(name, sharing),
+    {
+      kind: 'many',
+      name: 'readers',
+      label: r('readers'),
+      hint: s('readers.hint'),
+      optional: true,
+      choices: (people ?? []).map(({ id, name }) => ({ value: id, label: name })),
+      when: reachesCustomer,
+      initially: readers.filter((id) => people?.some((one) => one.id === id)).join('\n'),
+    },
+  ];
   return (
     <DialogButton
       label={s('share')}
       submit={s('save')}
       changes={changes}
-      form={{ fields: useNameFields(name, sharing), bodyOf: ({ name, sharing }) => ({ name, sharing }) }}
+      disabled={!people}
+      form={{
+        fields,
+        bodyOf: (values) => ({
+          name: values.name,
+          sharing: values.sharing,
+          readers: reachesCustomer(values) ? linesOf(values.readers) : [],
+        }),
+      }}
       edits={`dashboard/${no}`}
       send={(body, _key, ifMatch) => postForm('/v1/dashboards/{no}', { ifMatch, params: { no }, body })}
     />
@@ -92,13 +124,11 @@ export const Archive = ({ dashboard: { no } }: { dashboard: Dashboard }) => {
   );
 };
 
-export const Schedule = ({ dashboard: { no, sharing, delivery } }: { dashboard: Dashboard }) => {
+export const Schedule = ({ dashboard }: { dashboard: Dashboard }) => {
+  const { no, delivery } = dashboard;
   const s = useMessages(biPages);
   const locale = useLocale();
-  const { data } = useQuery({
-    queryKey: ['dashboards', no, 'viewers', sharing],
-    queryFn: ({ signal }) => api.get('/v1/dashboards/{no}/viewers', { params: { no }, signal }),
-  });
+  const data = useViewers(dashboard);
   const isOn = ({ every }: Values): boolean => every !== 'never';
   const { every = 'week', day = 1, hour = 8, to = [] } = delivery ?? {};
   const people = (data?.items ?? []).map(({ id, name }) => ({ value: id, label: name }));

@@ -62,9 +62,10 @@ type Props = {
   saved?: Dashboard | undefined;
   sites: MetricSite[];
   switcher: ReactNode;
+  isReadOnly: boolean;
 };
 
-export const DashboardView = ({ name, saved, sites, switcher, ...given }: Props) => {
+export const DashboardView = ({ name, saved, sites, switcher, isReadOnly, ...given }: Props) => {
   const s = useMessages(biPages);
   const r = useMessages(biMessages);
   const instant = useInstant();
@@ -136,10 +137,14 @@ export const DashboardView = ({ name, saved, sites, switcher, ...given }: Props)
     <>
       <Export shown={shown} />
       {own ? <Schedule dashboard={own} /> : null}
-      {own ? <Share dashboard={own} /> : <SaveAs shown={shown} />}
-      <Button size="xs" leftSection={<IconPencil {...icon} />} onClick={() => setTiles(tiles)}>
-        {s(own ? 'edit' : 'customize')}
-      </Button>
+      {isReadOnly ? null : (
+        <>
+          {own ? <Share dashboard={own} /> : <SaveAs shown={shown} />}
+          <Button size="xs" leftSection={<IconPencil {...icon} />} onClick={() => setTiles(tiles)}>
+            {s(own ? 'edit' : 'customize')}
+          </Button>
+        </>
+      )}
     </>
   );
   const figures = query.data?.figures ?? [];
@@ -197,7 +202,7 @@ export const DashboardView = ({ name, saved, sites, switcher, ...given }: Props)
       ) : null}
       {isReady && query.error ? <Failed error={query.error} retry={() => void query.refetch()} /> : null}
       {isReady && tiles.length === 0 ? (
-        <Empty title={s('noCharts')} icon={IconLayoutDashboard} action={add}>
+        <Empty title={s('noCharts')} icon={IconLayoutDashboard} action={isReadOnly ? undefined : add}>
           {s('noCharts.about')}
         </Empty>
       ) : null}

@@ -62,7 +62,7 @@ const Mapping = ({ mapping }: { mapping: MetricMapping }) => {
   const instant = useInstant();
   const mayWrite = useMe().can('metric-mapping.write');
   const site = useSiteField();
-  const { data: sites = [] } = useQuery(sitesQuery);
+  const sites = useQuery(sitesQuery).data?.items ?? [];
   const params = { id };
   const actions = (
     <>

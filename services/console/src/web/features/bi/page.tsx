@@ -2,12 +2,12 @@ import { Button, Divider, Group, Select, Stack, Tabs } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
 import { biMessages, biPages } from '@perennial/features/bi/messages';
 import { isTemplate, templateIds, templates } from '@perennial/features/bi/rules/templates';
-import { IconPlus } from '@tabler/icons-react';
+import { IconLayoutDashboard, IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
-import { Failed, Loading } from '../../parts/state.tsx';
+import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { Catalogue } from './catalogue.tsx';
 import { DashboardView } from './dashboard.tsx';
 import { Mappings } from './mappings.tsx';
@@ -22,10 +22,18 @@ const savedShown = 4;
 const Dashboards = () => {
   const s = useMessages(biPages);
   const r = useMessages(biMessages);
-  const [{ id = 'management', site }, navigate] = [useSearch(), useNavigate()];
+  const [{ id: asked, site }, navigate] = [useSearch(), useNavigate()];
   const [sites, all] = [useQuery(sitesQuery), useQuery(dashboardsQuery)];
   const error = sites.error ?? all.error;
   if (!sites.data || !all.data) return error ? <Failed error={error} /> : <Loading />;
+  const { items: allSites, needsNaming } = sites.data;
+  if (needsNaming && all.data.length === 0)
+    return (
+      <Empty title={s('notNamed')} icon={IconLayoutDashboard}>
+        {s('notNamed.about')}
+      </Empty>
+    );
+  const id = asked ?? (needsNaming ? all.data[0]?.no : undefined) ?? 'management';
   const saved = all.data.find(({ no }) => no === id);
   const open = (next: string): void => void navigate({ search: { id: next, site: saved?.site ?? site } });
   const pill = (to: string, label: string, isOwn?: boolean) => (
@@ -44,11 +52,11 @@ const Dashboards = () => {
       {label}
     </Button>
   );
-  const siteName = (of: string): string => sites.data.find((one) => one.id === of)?.name ?? of;
+  const siteName = (of: string): string => allSites.find((one) => one.id === of)?.name ?? of;
   const switcher = (
     <Group gap={4}>
-      {templateIds.map((one) => pill(one, r(`template.${one}`)))}
-      <Divider orientation="vertical" mx={4} />
+      {needsNaming ? null : templateIds.map((one) => pill(one, r(`template.${one}`)))}
+      {needsNaming ? null : <Divider orientation="vertical" mx={4} />}
       {all.data.length > savedShown ? (
         <Select
           size={'xs'}
@@ -64,25 +72,26 @@ const Dashboards = () => {
       ) : (
         all.data.map(({ no, name }) => pill(no, name, true))
       )}
-      <Button
-        size="compact-sm"
-        radius="xl"
-        px="sm"
-        fz="sm"
-        variant="subtle"
-        color="gray"
-        leftSection={<IconPlus {...icon} />}
-        onClick={() => open('new')}
-      >
-        {s('new')}
-      </Button>
+      {needsNaming ? null : (
+        <Button
+          size="compact-sm"
+          radius="xl"
+          px="sm"
+          fz="sm"
+          variant="subtle"
+          color="gray"
+          leftSection={<IconPlus {...icon} />}
+          onClick={() => open('new')}
+        >
+          {s('new')}
+        </Button>
+      )}
     </Group>
   );
-  const shown =
-    saved ??
-    (isTemplate(id)
-      ? { name: r(`template.${id}`), charts: templates[id] }
-      : id === 'new' && { name: s('new'), charts: [] });
+  const unsaved = isTemplate(id)
+    ? { name: r(`template.${id}`), charts: templates[id] }
+    : id === 'new' && { name: s('new'), charts: [] };
+  const shown = saved ?? (!needsNaming && unsaved);
   if (!shown)
     return (
       <Stack>
@@ -96,7 +105,8 @@ const Dashboards = () => {
       name={shown.name}
       charts={shown.charts}
       saved={saved}
-      sites={sites.data}
+      sites={allSites}
+      isReadOnly={needsNaming}
       switcher={switcher}
     />
   );

@@ -5,7 +5,7 @@ import { api } from '../../api/client.ts';
 
 export const sitesQuery = queryOptions({
   queryKey: ['bi', 'sites'],
-  queryFn: async ({ signal }) => (await api.get('/v1/bi/sites', { signal })).items,
+  queryFn: ({ signal }) => api.get('/v1/bi/sites', { signal }),
 });
 
 export const dashboardsQuery = queryOptions({

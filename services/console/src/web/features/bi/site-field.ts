@@ -6,7 +6,7 @@ import { sitesQuery } from './queries.ts';
 
 export const useSiteField = (): Field => {
   const s = useMessages(biPages);
-  const { data: sites = [] } = useQuery(sitesQuery);
+  const sites = useQuery(sitesQuery).data?.items ?? [];
   const choices = sites
     .filter(({ connected }) => connected)
     .map(({ id, name }) => ({ value: id, label: name }));
