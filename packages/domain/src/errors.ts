@@ -19,6 +19,7 @@ export const httpStatus = {
   /** An identity provider that does not answer, or not as one. */
   'identity.unavailable': 503,
   'erasure.conflict': 409,
+  'retention.onHold': 409,
   /** `errors` names each thing somebody else has to take over first. */
   'erasure.handOver': 409,
   'notFound': 404,

@@ -41,12 +41,21 @@ const archive = async (no: string) => {
   await store.tickets.flush({ workflowId, runId: 'run', record: closed, events: [], archive: true });
 };
 
+const refusedOnHold = async (step) => {
+  await store.retention.placeHold(scope, 'dispute');
+  await expect(step()).rejects.toMatchObject({ code: 'retention.onHold' });
+  await store.retention.releaseHold(scope, 'settled');
+};
+
 const erase = async (person: string) => {
   await store.erasures.ask(scopeOf('adm'), person, 'written request');
+  await refusedOnHold(() => store.erasures.confirm(scopeOf('sec'), person));
   await store.erasures.confirm(scopeOf('sec'), person);
   do {
     for (let job = await leaseErasure(store, world.clock.now, 30_000); job; )
       job = await store.erasures.page(job, 30_000);
+    if ((await store.erasures.get(scope, person)).review.open > 0)
+      await refusedOnHold(() => tick(store, scopeOf('adm'), person));
   } while (await tick(store, scopeOf('adm'), person, ({ excerpt }) => excerpt !== 'screenshot.txt'));
   expect(await store.erasures.get(scope, person)).toMatchObject({ state: 'done' });
 };

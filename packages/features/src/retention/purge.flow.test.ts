@@ -26,6 +26,16 @@ const client = openClient(world.uri, { serverSelectionTimeoutMs: 8_000, maxPoolS
 const context = { ...contextOf(client), now: () => world.clock.now };
 const { rows } = context;
 const report = { contract: 'feb', period: '2026-02-15..2026-05-14' };
+const expiring = [
+  'alerts',
+  'calls',
+  'chatTurns',
+  'collectorOutputs',
+  'diagnoses',
+  'inbound',
+  'invariantRows',
+  'searchMisses',
+];
 const mails: Record<string, { ticket: string; hash: string }> = {};
 
 const call = (path: string, init: RequestInit = {}, type = 'application/json') =>
@@ -178,10 +188,12 @@ test('without periods, only probe results expire, and a longer period or an unsi
   await rows.assessments.deleteMany({});
 });
 
-test('the set-up removes the TTL index of an earlier release, and links its original mails', async () => {
-  await rows.monitorResults.createIndex({ expiresAt: 1 }, { expireAfterSeconds: 2 ** 31 - 1 });
+test('the set-up removes the TTL indexes of earlier releases, and links its original mails', async () => {
+  const names = ['monitorResults', ...expiring];
+  for (const name of names) await rows[name].createIndex({ expiresAt: 1 }, { expireAfterSeconds: 0 });
   await store.ensureIndexes();
-  expect(await rows.monitorResults.indexExists('expiresAt_1')).toBe(false);
+  for (const name of names)
+    expect((await rows[name].indexes()).filter((index) => 'expireAfterSeconds' in index)).toEqual([]);
   const linked = await rows.attachments.find().toArray();
   await rows.attachments.updateMany({}, { $unset: { ticket: '' } });
   await linkOriginals(context);
@@ -235,3 +247,72 @@ test('a purge deletes what the preview counted, and changes no report, availabil
   const events = await rows.audit.find({ 'event.action': 'retention.purged' }).sort({ seq: 1 }).toArray();
   expect(events.map(({ event }) => event.changes[0].new)).toEqual([4, 1, 1, 1]);
 }, 120_000);
+
+test('records with a fixed period outlast it under a hold, and go with the next purge after the release', async () => {
+  // A vendor that has set no period, and has no monitor.
+  const west = { ...scope, tenant: 'west' };
+  for (const name of expiring)
+    await rows[name].insertMany([
+      { _id: 'west/expired', tenant: 'west', expiresAt: new Date(world.clock.now - 1) },
+      { _id: 'west/fresh', tenant: 'west', expiresAt: new Date(world.clock.now + 1) },
+      { _id: 'west/lasting', tenant: 'west' },
+      { _id: 'east/expired', tenant: 'east', expiresAt: new Date(world.clock.now - 1) },
+    ]);
+  const left = async () =>
+    new Set(
+      await Promise.all(
+        expiring.map(async (name) => `${await rows[name].distinct('_id', { tenant: /st$/ })}`),
+      ),
+    );
+  await store.retention.placeHold(west, 'dispute');
+  await runPurge();
+  expect(await left()).toEqual(new Set(['west/expired,west/fresh,west/lasting']));
+  await store.retention.releaseHold(west, 'settled');
+  await runPurge();
+  expect(await left()).toEqual(new Set(['west/fresh,west/lasting']));
+});
+
+test('an upload goes 90 days after its last run has ended, and under a hold not even by hand', async () => {
+  const day = 86_400_000;
+  const put = (upload, text = 'name\n王芳') =>
+    store.sourceUploads.putPart(
+      scope,
+      { upload, name: 'a.csv', bytes: Buffer.byteLength(text), offset: 0 },
+      Buffer.from(text),
+    );
+  const run = async (upload, open, updatedAt) => {
+    const plan = JSON.stringify({ source: { connection: `upload:${upload}` } });
+    await rows.migrationPlans.insertOne({ _id: `north/${upload}`, tenant: 'north', hash: upload, plan });
+    await rows.migrations.insertOne({
+      _id: `north/${upload}`,
+      tenant: 'north',
+      open,
+      record: { planHash: upload, updatedAt },
+    });
+  };
+  const uploads = async () => (await store.sourceUploads.list('north')).map(({ upload }) => upload);
+  const chunks = await rows.chunks.countDocuments();
+  for (const name of ['ended', 'late', 'open', 'ope']) await put(name);
+  await run('ended', false, world.clock.now);
+  await run('late', false, world.clock.now + 2 * day);
+  await run('open', true, world.clock.now);
+  world.clock.now += 91 * day;
+  const { id } = await put('new');
+
+  await store.retention.placeHold(scope, 'dispute');
+  await runPurge();
+  await expect(store.sourceUploads.remove(scope, 'ended', 'done')).rejects.toMatchObject({
+    code: 'retention.onHold',
+  });
+  await put('new', 'corrected');
+  const [replaced] = await store.sourceUploads.list('north', `replaced-${id}`);
+  expect(`${await Array.fromAsync(await store.sourceUploads.read('north', replaced))}`).toBe('name\n王芳');
+  expect(await uploads()).toHaveLength(6);
+
+  await store.retention.releaseHold(scope, 'settled');
+  await rows.attachments.updateMany({}, { $set: { claimedAt: world.clock.now } });
+  await runPurge();
+  expect(await uploads()).toEqual(['late', 'new', 'open', `replaced-${id}`]);
+  expect(await rows.chunks.countDocuments()).toBe(chunks + 4);
+  expect(await rows.audit.countDocuments({ 'event.action': 'upload.removed' })).toBe(2);
+});

@@ -69,6 +69,8 @@ beforeAll(async () => {
   await db.collection('authAccounts').insertOne({ userId: account, password: 'old' });
   await db.collection('authSessions').insertOne({ userId: account });
   await db.collection('typed').insertOne(typed);
+  // As in a backup of an earlier release.
+  await db.collection('calls').createIndex({ expiresAt: 1 }, { expireAfterSeconds: 0 });
   await store.secrets.put(adm, { name: 'ERP', value: 'postgres://erp', reason: undefined });
   await store.migrations.open(adm, aMigration({ tenant }));
   await seal();
@@ -98,6 +100,7 @@ test('a backup taken during writes is one instant of the store, with its indexes
   expect(await copy.tickets.get(adm, 'T-1001')).toMatchObject({ archived: true });
   expect(await other.db().collection('events').distinct('no')).toEqual(['T-1001']);
   expect(await copy.missingIndexes()).toEqual([]);
+  expect(await other.db().collection('calls').indexExists('expiresAt_1')).toBe(false);
   const raw = { raw: true } as const;
   expect(await other.db().collection('typed').findOne({}, raw)).toEqual(
     await db.collection('typed').findOne({}, raw),
@@ -168,6 +171,7 @@ test('a restore reapplies later revocations and erasures, ends sessions and hold
   ).toBe(3);
   expect(await store.migrations.restoreHold(tenant, 'M-1001')).toEqual({ backupAt: manifest.takenAt });
 
+  await store.retention.releaseHold(sec, 'settled');
   do {
     let job: ErasureJob | undefined = await leaseErasure(store, Date.now(), 30_000);
     while (job) job = await store.erasures.page(job, 30_000);

@@ -3,6 +3,7 @@
 import { BSON } from 'mongodb';
 import { DocumentSequence } from 'mongodb/lib/cmap/commands.js';
 import type { mongo } from 'mongoose';
+import { isRetiredIndex } from '../core/indexes.ts';
 import type { Definition, StoreManifest } from './dump.ts';
 import { liveCollections, stagingPrefix } from './swap.ts';
 
@@ -57,10 +58,10 @@ export const stageBackup = async (
   // A collection that the backup does not have is replaced by an empty one.
   const definitions = new Map<string, Definition>([
     ...(await liveCollections(db)).map((name): [string, Definition] => [name, { options: {}, indexes: [] }]),
-    ...manifest.collections.map(({ name, definition }): [string, Definition] => [
-      name,
-      EJSON.parse(definition),
-    ]),
+    ...manifest.collections.map(({ name, definition }): [string, Definition] => {
+      const { options, indexes }: Definition = EJSON.parse(definition);
+      return [name, { options, indexes: indexes.filter((index) => !isRetiredIndex(name, index.name)) }];
+    }),
   ]);
   const forEach = (work: (staged: string, definition: Definition) => Promise<unknown>) =>
     all([...definitions].map(([name, definition]) => work(`${stagingPrefix}${name}`, definition)));

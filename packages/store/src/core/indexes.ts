@@ -31,6 +31,29 @@ const refiled: Index = [
   { partialFilterExpression: { 'record.refiledAs': { $exists: true } } },
 ];
 
+/** The daily purge deletes these records after their `expiresAt`. A TTL index would ignore a legal hold. */
+export const purgedCollections = [
+  'alerts',
+  'calls',
+  'chatTurns',
+  'collectorOutputs',
+  'diagnoses',
+  'inbound',
+  'invariantRows',
+  'monitorResults',
+  'monitorRollUps',
+  'searchMisses',
+] as const satisfies (keyof Rows)[];
+
+const expiring: Index = [{ tenant: 1, expiresAt: 1 }];
+
+/** Earlier releases had it on each of `purgedCollections`, and so have their backups. */
+const ttlIndex = 'expiresAt_1';
+
+export const isRetiredIndex = (collection: string, index: unknown): boolean =>
+  index === ttlIndex && purgedCollections.some((name) => name === collection);
+
+/** TTL indexes are only for keys, leases, counters and short-lived copies, never for records. */
 const indexes: Record<keyof Rows, Index[]> = {
   storeInfo: [],
   counters: [],
@@ -113,7 +136,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   upgradePlans: [[{ tenant: 1 }]],
   upgradeWarnings: [[{ tenant: 1, no: 1 }]],
   siteUpgrades: [openRows, [{ tenant: 1, upgrade: 1, position: 1 }], [{ tenant: 1, site: 1 }]],
-  invariantRows: [[{ tenant: 1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  invariantRows: [[{ tenant: 1 }], expiring],
   siteSurveys: [[{ 'tenant': 1, 'home.server': 1 }], [{ tenant: 1, release: 1, staging: -1, at: -1 }]],
   dataReadings: [],
   siteClaims: [],
@@ -127,19 +150,19 @@ const indexes: Record<keyof Rows, Index[]> = {
   chatTurns: [
     [{ tenant: 1, 'turn.chat': 1, 'turn.seq': -1 }],
     [{ tenant: 1, customer: 1, 'turn.at': -1 }],
-    [{ expiresAt: 1 }, { expireAfterSeconds: 0 }],
+    expiring,
   ],
   collectorRuns: [[{ tenant: 1, site: 1, number: -1 }], [{ tenant: 1, tickets: 1 }]],
-  collectorOutputs: [[{ tenant: 1, run: 1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  collectorOutputs: [[{ tenant: 1, run: 1 }], expiring],
   diagnoses: [
     [{ tenant: 1, customer: 1, 'diagnosis.at': -1 }],
     [{ tenant: 1, 'diagnosis.inbound': 1 }],
-    [{ expiresAt: 1 }, { expireAfterSeconds: 0 }],
+    expiring,
   ],
   articleVotes: [[{ tenant: 1, no: 1 }]],
   ledgerEntries: [[{ tenant: 1, customer: 1, 'entry.seq': 1 }]],
   inboxMarks: [[{ tenant: 1, person: 1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
-  searchMisses: [[{ tenant: 1, by: 1, at: -1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  searchMisses: [[{ tenant: 1, by: 1, at: -1 }], expiring],
   artefacts: [],
   sourceUploads: [[{ tenant: 1, _id: 1 }]],
   releases: [[{ tenant: 1 }]],
@@ -158,7 +181,7 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ tenant: 1, site: 1, fingerprint: 1 }],
     [{ tenant: 1, site: 1, receivedAt: 1 }],
     [{ tenant: 1, no: 1 }],
-    [{ expiresAt: 1 }, { expireAfterSeconds: 0 }],
+    expiring,
   ],
   agents: [[{ tenant: 1 }]],
   ...perRecordType(indexesOf),
@@ -193,15 +216,15 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ tokenHash: 1 }, { sparse: true }],
   ],
   monitorTemplates: [[{ tenant: 1 }]],
-  monitorResults: [[{ tenant: 1, expiresAt: 1 }]],
-  monitorRollUps: [[{ tenant: 1, expiresAt: 1 }]],
+  monitorResults: [expiring],
+  monitorRollUps: [expiring],
   monitorStates: [[{ tenant: 1, site: 1, monitor: 1, to: 1 }]],
   monitoredSites: [[{ 'review.dueAt': 1 }, { sparse: true }]],
   outages: [[{ 'tenant': 1, 'outage.site': 1, 'outage.to': 1 }]],
   jobs: [[{ state: 1, dueAt: 1 }], [{ state: 1, tenant: 1, priority: 1, dueAt: 1, _id: 1 }]],
   protectionJobs: [[{ kind: 1, dueAt: 1 }]],
   checkSets: [[{ 'tenant': 1, 'set.site': 1, 'set.version': -1 }]],
-  calls: [[{ 'tenant': 1, 'call.startedAt': -1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  calls: [[{ 'tenant': 1, 'call.startedAt': -1 }], expiring],
   channels: [[{ tenant: 1 }]],
   inbound: [
     [{ state: 1, dueAt: 1 }],
@@ -210,7 +233,7 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ tenant: 1, externalKey: 1 }],
     [{ 'tenant': 1, 'message.ticket': 1, 'message.receivedAt': 1 }],
     [{ 'message.pagedAt': 1 }, { sparse: true }],
-    [{ expiresAt: 1 }, { expireAfterSeconds: 0 }],
+    expiring,
   ],
   senderLinks: [[{ tenant: 1 }]],
   secrets: [[{ tenant: 1 }]],
@@ -262,11 +285,10 @@ export const ensureCollections = async (db: mongo.Db): Promise<void> => {
       else if (!present.has(name)) await db.createCollection(name);
     }),
   );
-  // Before format 7, TTL indexes expired these. The retention task does it now, so that a legal hold can stop it.
-  for (const name of ['monitorResults', 'monitorRollUps'])
+  for (const name of purgedCollections)
     await db
       .collection(name)
-      .dropIndex('expiresAt_1')
+      .dropIndex(ttlIndex)
       .catch((error: unknown) => {
         if (!hasCode(error, indexNotFound)) throw error;
       });

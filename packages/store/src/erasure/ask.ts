@@ -14,6 +14,7 @@ import type { Session } from '../core/transaction.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
 import { registerKey } from '../register/references.ts';
+import { refuseOnHold } from '../retention/hold.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
 import { gather } from './gather.ts';
 import { note } from './note.ts';
@@ -106,6 +107,7 @@ export const erasureCommands = (
         const { tenant, actor } = scope;
         const asked = await waiting(session, scope, person);
         refuseFault(confirmingFault(actor, asked));
+        await refuseOnHold(rows, tenant, session);
         refuseObstacles(person, await obstaclesOf({ rows, session, tenant, person }));
         const row: ErasureRow = {
           ...asked,

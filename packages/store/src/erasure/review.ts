@@ -1,4 +1,5 @@
 /** Reads the review list, and records a reviewer's decisions. The next sweep applies them. */
+
 import { askingFault, secondPersonFaults } from '@perennial/domain/erasure/rules';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
@@ -7,6 +8,7 @@ import { pageOf, pairCursor } from '../core/cursor.ts';
 import type { Session } from '../core/transaction.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
+import { refuseOnHold } from '../retention/hold.ts';
 import { note } from './note.ts';
 import type { ErasureRepository } from './port.ts';
 import { countItems } from './review-list.ts';
@@ -64,6 +66,7 @@ export const erasureReview = (store: StoreContext): Pick<ErasureRepository, 'ite
         const old = await rows.erasures.findOne({ _id: erasureKey(tenant, person) }, { session });
         if (!old?.confirmed || (old.phase === 'done' && !old.review?.open))
           throw new DomainError('erasure.conflict', msg('erasure.nothingToReview', { person }));
+        if (erase.length > 0) await refuseOnHold(rows, tenant, session);
         for (const [path, ids, state] of [
           ['/erase', erase, 'ticked'],
           ['/keep', keep, 'kept'],

@@ -85,7 +85,7 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   inboxMarks: ids,
   searchMisses: ofSearchMiss,
   artefacts: ids,
-  sourceUploads: ids,
+  sourceUploads: { none: 'bytes are not searched; the purge deletes an upload after its last run' },
   releases: texts,
   changeRecords: texts,
   changeNotices: texts,

@@ -7,6 +7,6 @@ export interface SourceUploadRepository {
   /** A part without `id` starts the file, and replaces one of the same name. */
   putPart(scope: Scope, part: PartQuery & { upload: string }, data: Buffer): Promise<UploadedFile>;
   read(tenant: string, file: UploadedFile): Promise<AsyncIterable<Buffer>>;
-  /** Returns the files that were removed. */
+  /** Returns the files that were removed. @throws DomainError `retention.onHold` */
   remove(scope: Scope, upload: string, reason: string): Promise<UploadedFile[]>;
 }

@@ -7,9 +7,11 @@ import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashParts, readParts, removeParts, writePart } from '../core/file-parts.ts';
+import type { Session } from '../core/transaction.ts';
+import { isOnHold, refuseOnHold } from '../retention/hold.ts';
 import type { SourceUploadRepository } from './port.ts';
 
-const actions = ['started', 'stored', 'removed'] as const;
+const actions = ['started', 'stored', 'held', 'removed'] as const;
 
 const rowId = (tenant: string, { upload, name }: Pick<UploadedFile, 'upload' | 'name'>): string =>
   `${tenant}/${upload}/${name}`;
@@ -26,6 +28,7 @@ export const sourceUploadRepository = ({ rows, transact, now }: StoreContext): S
     const changes = {
       started: [{ path: '/name', old: null, new: `${upload}/${name}` }],
       stored: [{ path: '/sha256', old: null, new: sha256 }],
+      held: [{ path: '/name', old: null, new: `${upload}/${name}` }],
       removed: [{ path: '/name', old: `${upload}/${name}`, new: null }],
     }[action];
     const noted = {
@@ -36,6 +39,22 @@ export const sourceUploadRepository = ({ rows, transact, now }: StoreContext): S
       rev: actions.indexOf(action) + 1,
     };
     return entryOf(scope, { ...noted, changes, reason, record: { upload, name, bytes, sha256 } });
+  };
+  /** Returns the file if its content is to be removed. Under a legal hold it becomes an upload of its own instead. */
+  const retire = async (
+    session: Session,
+    scope: Scope,
+    old: UploadedFile,
+  ): Promise<UploadedFile | undefined> => {
+    const { tenant } = scope;
+    if (old.sha256 === undefined || !(await isOnHold(rows, tenant, session))) {
+      await appendAudit(rows, session, [event(scope, old, 'removed')]);
+      return old;
+    }
+    const file = { ...old, upload: `replaced-${old.id}` };
+    await rows.sourceUploads.insertOne({ _id: rowId(tenant, file), tenant, file }, { session });
+    await appendAudit(rows, session, [event(scope, file, 'held')]);
+    return undefined;
   };
   return {
     list,
@@ -55,7 +74,6 @@ export const sourceUploadRepository = ({ rows, transact, now }: StoreContext): S
       file.received = offset + data.length;
       if (file.received === file.bytes) file.sha256 = await hashParts(rows, partsOf(tenant, file));
       const events = [
-        ...(replaced ? [event(scope, replaced, 'removed')] : []),
         ...(continued ? [] : [event(scope, file, 'started')]),
         ...(file.sha256 ? [event(scope, file, 'stored')] : []),
       ];
@@ -66,18 +84,21 @@ export const sourceUploadRepository = ({ rows, transact, now }: StoreContext): S
         );
         return file;
       }
-      await transact(async (session) => {
+      const removed = await transact(async (session) => {
         if ((await rows.sourceUploads.findOne({ _id }, { session }))?.file.id !== stored?.id)
           throw replacedMeanwhile;
         await rows.sourceUploads.replaceOne({ _id }, { tenant, file }, { upsert: true, session });
+        const old = replaced && (await retire(session, scope, replaced));
         await appendAudit(rows, session, events);
+        return old;
       });
-      if (replaced) await removeParts(rows, partsOf(tenant, replaced));
+      if (removed) await removeParts(rows, partsOf(tenant, removed));
       return file;
     },
     async remove(scope, upload, reason) {
       const files = await list(scope.tenant, upload);
       for (const file of files) {
+        await refuseOnHold(rows, scope.tenant);
         // The content goes first: after a crash, the row is still there to be removed again.
         await removeParts(rows, partsOf(scope.tenant, file));
         await transact(async (session) => {

@@ -5,6 +5,8 @@ export const uploadLimits = {
   bytes: artefactLimits.bytes,
   partBytes: artefactLimits.partBytes,
   files: 5_000,
+  /** From the end of the last run that read an upload, or from its newest file. */
+  keptDays: 90,
 };
 
 export type UploadedFile = {

@@ -34,7 +34,7 @@ export const texts = {
   'hold': 'Legal hold',
   'hold.none': 'None',
   'hold.hint':
-    'During a dispute or an inspection, a legal hold stops the purge of all three kinds of data, and of upgrade backups at sites.',
+    'During a dispute or an inspection, a legal hold keeps every record and file from being purged or erased, and upgrade backups at sites too.',
   'hold.active': 'A legal hold is in place, so nothing is purged.',
   'hold.place': 'Place a hold',
   'hold.release': 'Release the hold',

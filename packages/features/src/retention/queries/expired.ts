@@ -1,9 +1,12 @@
 /** Lists the data that is older than its period. The preview counts these lists, and the purge deletes them. */
+
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { originalMailName } from '@perennial/domain/inbound/rules';
 import { memberOf } from '@perennial/domain/input/salvage';
 import type { Collections } from '@perennial/store/core/collections';
 import type { StoreContext } from '@perennial/store/core/context';
+import { purgedCollections } from '@perennial/store/core/indexes';
+import { collectionNamed } from '@perennial/store/erasure/record-name';
 import { minDays, type RetentionPeriods } from '../rules.ts';
 import { citedHashes, protectedTickets } from './references.ts';
 
@@ -12,6 +15,14 @@ export const kindOf = {
   monitorRollUps: 'probeResults',
   deliveries: 'deliveries',
   attachments: 'originalMails',
+  alerts: 'alerts',
+  calls: 'calls',
+  chatTurns: 'chats',
+  collectorOutputs: 'collectorOutputs',
+  diagnoses: 'diagnoses',
+  inbound: 'inboundMessages',
+  invariantRows: 'invariantRows',
+  searchMisses: 'searches',
 } as const;
 
 export type Expired = { collection: keyof typeof kindOf; id: string; isProtected: boolean };
@@ -24,14 +35,20 @@ const batchSize = 1_000;
 export const isClaimed = ({ claimedAt = 0 }: { claimedAt?: number }, now: number): boolean =>
   claimedAt > now - dayMs;
 
+/** The records whose period is fixed when they are written. */
+async function* pastExpiry({ rows, tenant, now }: Search): AsyncGenerator<Expired> {
+  const expired = { tenant, expiresAt: { $lt: new Date(now) } };
+  for (const collection of purgedCollections.filter((name) => name !== 'monitorRollUps'))
+    for await (const { _id } of collectionNamed(rows, collection).find(expired, {
+      projection: { _id: 1 },
+      batchSize,
+    }))
+      yield { collection, id: _id, isProtected: false };
+}
+
 /** Availability is calculated from the changes of state, which never expire. */
-async function* probeResults({ rows, tenant, now }: Search, days: number): AsyncGenerator<Expired> {
+async function* rollUps({ rows, tenant, now }: Search, days: number): AsyncGenerator<Expired> {
   const options = { projection: { day: 1 }, batchSize };
-  for await (const { _id } of rows.monitorResults.find(
-    { tenant, expiresAt: { $lt: new Date(now) } },
-    options,
-  ))
-    yield { collection: 'monitorResults', id: _id, isProtected: false };
   const neededFrom = Math.min(
     ...(await rows.assessments.distinct('assessment.from', { tenant, isOpen: true })).map(Number),
   );
@@ -86,5 +103,6 @@ export async function* expiredData(
   const search = { rows, tenant, now: now(), tickets };
   if (periods.deliveries) yield* deliveries(search, periods.deliveries);
   if (periods.originalMails) yield* originalMails(search, periods.originalMails);
-  yield* probeResults(search, periods.probeResults ?? minDays.probeResults);
+  yield* pastExpiry(search);
+  yield* rollUps(search, periods.probeResults ?? minDays.probeResults);
 }

@@ -1,3 +1,4 @@
+import { uploadLimits } from '@perennial/domain/migration/upload/parts';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { chunkIds } from '@perennial/store/attachment/chunks';
 import type { Contents } from '@perennial/store/attachment/content';
@@ -6,9 +7,12 @@ import { appendAudit } from '@perennial/store/audit/append';
 import { entryOf } from '@perennial/store/audit/entry';
 import type { StoreContext } from '@perennial/store/core/context';
 import type { Session } from '@perennial/store/core/transaction';
+import { collectionNamed } from '@perennial/store/erasure/record-name';
+import { sourceUploadRepository } from '@perennial/store/source-upload/repository';
 import type { RetentionPeriods } from '../rules.ts';
 import { erasedFiles } from './erased-files.ts';
 import { type Expired, expiredData, isClaimed, kindOf } from './expired.ts';
+import { expiredUploads } from './uploads.ts';
 
 type Batch = { collection: Expired['collection']; ids: string[] };
 type Removed = { count: number; objectKeys: string[] };
@@ -47,11 +51,13 @@ const remove = async (
 ): Promise<Removed> => {
   const filter = { _id: { $in: ids } };
   if (collection !== 'attachments') {
-    // A bounce may have dead-lettered a delivery meanwhile.
-    const { deletedCount } =
-      collection === 'deliveries'
-        ? await rows.deliveries.deleteMany({ ...filter, state: 'sent' }, { session })
-        : await rows[collection].deleteMany(filter, { session });
+    // Meanwhile a bounce may have dead-lettered a delivery, or a message may have gone back to triage.
+    const stillDue =
+      collection === 'deliveries' ? { state: 'sent' } : { expiresAt: { $lt: new Date(now()) } };
+    const { deletedCount } = await collectionNamed(rows, collection).deleteMany(
+      { ...filter, ...stillDue },
+      { session },
+    );
     return { count: deletedCount, objectKeys: [] };
   }
   const files = (await rows.attachments.find(filter, { session }).toArray()).filter(
@@ -98,4 +104,6 @@ export const purge = async (context: StoreContext, contents: Contents, tenant: s
     // After the commit: a failure leaves an unused object for `perennial storage clean`, never a row without its bytes.
     for (const key of removed.objectKeys) await (await contents.connection()).bucket.remove(key);
   }
+  for (const upload of await expiredUploads(context, tenant))
+    await sourceUploadRepository(context).remove(scope, upload, `Unused for ${uploadLimits.keptDays} days`);
 };

@@ -3,7 +3,9 @@ import type { Contents } from '@perennial/store/attachment/content';
 import { appendAudit } from '@perennial/store/audit/append';
 import { entryOf } from '@perennial/store/audit/entry';
 import type { StoreContext } from '@perennial/store/core/context';
+import { purgedCollections } from '@perennial/store/core/indexes';
 import type { Session } from '@perennial/store/core/transaction';
+import { collectionNamed } from '@perennial/store/erasure/record-name';
 import { changesOf } from '@perennial/store/register/changes-of';
 import {
   type PeriodChanges,
@@ -80,11 +82,8 @@ export const retentionRepository = (context: StoreContext, contents: Contents): 
       return counts;
     },
     async tenants() {
-      const lists = [
-        rows.retention.distinct('tenant'),
-        rows.monitors.distinct('tenant'),
-        rows.erasures.distinct('tenant'),
-      ];
+      const names = ['retention', 'erasures', 'sourceUploads', ...purgedCollections];
+      const lists = names.map((name) => collectionNamed(rows, name).distinct('tenant'));
       return [...new Set((await Promise.all(lists)).flat())];
     },
     purge: (tenant) => purge(context, contents, tenant),

@@ -17,6 +17,8 @@ export const erasure = {
     'Contract {id} names {person} as a counterpart. Apply a version that names someone else.',
   'erasure.final':
     'The data of {person} was erased, which cannot be undone. Use another ID for a new person.',
+  'retention.onHold':
+    'A legal hold is in place, so nothing can be deleted or erased. An administrator can release it under Administration > Data retention.',
   'handover.owns': '{person} is responsible for {subject}.',
   'handover.badSuccessor':
     '{person} cannot take over. Choose another active person of the same organisation.',

@@ -10,6 +10,7 @@ export const problem = {
   'problem.auth.locked': 'Locked after too many failed attempts',
   'problem.identity.conflict': 'Conflict with an account or role',
   'problem.identity.unavailable': 'Identity provider unavailable',
+  'problem.retention.onHold': 'A legal hold is in place',
   'problem.erasure.conflict': 'Not allowed in the current state of the erasure',
   'problem.erasure.handOver': 'Handover required',
   'problem.notFound': 'Not found',

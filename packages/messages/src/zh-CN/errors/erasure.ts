@@ -16,6 +16,7 @@ export const erasure = {
   'erasure.onlyOnCall': '值班表 {id} 中没有其他人员，请先添加。',
   'erasure.counterpart': '{person} 是合同 {id} 的对口人，请更新合同并另行指定。',
   'erasure.final': '{person} 的个人数据已擦除且无法恢复，新增人员请使用其他标识。',
+  'retention.onHold': '法律保全期间不能删除数据。管理员可在“系统管理 > 数据保留”中解除保全。',
   'handover.owns': '{person} 负责 {subject}。',
   'handover.badSuccessor': '{person} 不能接手，请选择同一单位的其他在职人员。',
 } satisfies Translation<typeof en>;

@@ -13,6 +13,7 @@ export const problem = {
   'problem.auth.locked': '失败次数过多，已锁定',
   'problem.identity.conflict': '账号或角色冲突',
   'problem.identity.unavailable': '身份提供方不可用',
+  'problem.retention.onHold': '法律保全中',
   'problem.erasure.conflict': '数据擦除的当前状态不允许此操作',
   'problem.erasure.handOver': '需要先交接工作',
   'problem.notFound': '未找到',
