@@ -142,29 +142,23 @@ test.each(["o'brien+erp@acme.example", 'a_b-c.d@mail.acme.example', 'ops@mailhos
 );
 
 const login = { user: 'perennial', password: 'p@ss:w/rd %' };
+const trusting = '?tls.rejectUnauthorized=false';
 const withLogin =
   (password: string, query = '') =>
   (port: number) =>
     `smtp://perennial:${encodeURIComponent(password)}@127.0.0.1:${port}/${query}`;
 
-test('the login of the address is used, whatever characters it has', async () => {
-  const { far, channel } = await world({ login }, withLogin(login.password));
-  await channel.deliver(message());
-  expect(far.sessions).toEqual([{ secure: false, user: 'perennial' }]);
-});
-
-test('a wrong password loses no mail: it is retried until someone has put it right', async () => {
-  const { far, channel } = await world({ login }, withLogin('wrong'));
-  await expect(channel.deliver(message())).rejects.toMatchObject({ retryable: true });
-  expect(await far.taken()).toEqual([]);
-});
-
-test('STARTTLS is used where it is offered, and before the login', async () => {
-  const trusting = withLogin(login.password, '?tls.rejectUnauthorized=false');
-  const { far, channel } = await world({ login, startTls: true }, trusting);
+test('the login of the address is used after STARTTLS, whatever characters it has', async () => {
+  const { far, channel } = await world({ login, startTls: true }, withLogin(login.password, trusting));
   await channel.deliver(message());
   expect(far.sessions).toEqual([{ secure: true, user: 'perennial' }]);
   expect(far.logins).toEqual([{ secure: true }]);
+});
+
+test('a wrong password loses no mail: it is retried until someone has put it right', async () => {
+  const { far, channel } = await world({ login, startTls: true }, withLogin('wrong', trusting));
+  await expect(channel.deliver(message())).rejects.toMatchObject({ retryable: true });
+  expect(await far.taken()).toEqual([]);
 });
 
 test('a server whose certificate nobody vouches for gets neither login nor mail', async () => {
@@ -173,11 +167,14 @@ test('a server whose certificate nobody vouches for gets neither login nor mail'
   expect({ logins: far.logins, begun: far.begun() }).toEqual({ logins: [], begun: 0 });
 });
 
-test('requireTLS=true sends nothing in the clear', async () => {
-  const { far, channel } = await world({ login }, withLogin(login.password, '?requireTLS=true'));
-  await expect(channel.deliver(message())).rejects.toMatchObject({ retryable: true });
-  expect({ logins: far.logins, begun: far.begun() }).toEqual({ logins: [], begun: 0 });
-});
+test.each(['', '?requireTLS=false', '?ignoreTLS=true'])(
+  'a login is never sent in the clear: "%s"',
+  async (query) => {
+    const { far, channel } = await world({ login }, withLogin(login.password, query));
+    await expect(channel.deliver(message())).rejects.toMatchObject({ retryable: true });
+    expect({ logins: far.logins, begun: far.begun() }).toEqual({ logins: [], begun: 0 });
+  },
+);
 
 test("users' text stays text in the subject, the headers and both bodies", async () => {
   const { far, channel } = await world();

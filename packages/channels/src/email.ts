@@ -24,10 +24,7 @@ export type Composed = Partial<Pick<Message, 'text' | 'html'>> & {
 export type Compose = (message: Message) => Promise<Composed>;
 
 export type EmailOptions = {
-  /**
-   * `smtp://user:password@host:port` (STARTTLS where the server offers it) or `smtps://`. `?requireTLS=true` sends nothing
-   * in the clear; other options of nodemailer may follow, e.g. `&tls.rejectUnauthorized=false`.
-   */
+  /** `smtp://user:password@host:port` (STARTTLS) or `smtps://`. Nodemailer's options may follow, e.g. `?tls.servername=mail`. */
   smtpUrl: string;
   /** `Name <address>`; its domain also stands in message ids. */
   from: string;

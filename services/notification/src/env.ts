@@ -35,7 +35,7 @@ export const settings = {
       }
     })
     .describe(
-      'Mail server: `smtp://user:password@host:587`, or `smtps://` for implicit TLS. For OAuth2, see docs/service-desk/email-providers.md.',
+      'Mail server: `smtp://user:password@host:587`, or `smtps://` for implicit TLS. A login or a public host always needs TLS. For OAuth2, see docs/service-desk/email-providers.md.',
     ),
   SMTP_MAX_PER_MINUTE: z
     .string()

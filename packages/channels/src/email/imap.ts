@@ -1,8 +1,9 @@
 /** One read-only connection to a folder of an IMAP mailbox. Nothing in the mailbox is changed, not even a flag. */
 import { lookup } from 'node:dns';
 import type { OpenChannel, SettingsOf } from '@perennial/domain/channel/schema';
-import { destinationOf } from '@perennial/domain/net/destination';
-import { guardedLookup } from '@perennial/domain/net/guarded-lookup';
+import { isPublicAddress } from '@perennial/domain/net/address';
+import { destinationOf, hostOf } from '@perennial/domain/net/destination';
+import { guardedLookup, type Resolve } from '@perennial/domain/net/guarded-lookup';
 import { msg } from '@perennial/messages/message';
 import type { ImapFlow, ImapFlowOptions } from 'imapflow';
 import { guardedFetch } from '../guarded-fetch.ts';
@@ -45,9 +46,13 @@ const clientInfo = {
   'support-url': false,
 } as const;
 
-const transportOf = (
+const systemResolve: Resolve = (name, done) => lookup(name, { all: true }, done);
+
+/** The login travels unencrypted only to a private address that the operator has named. */
+export const transportOf = (
   { host, port, security }: SettingsOf<'imap'>,
   allow: readonly string[],
+  resolve: Resolve = systemResolve,
 ): ImapFlowOptions => {
   const found = destinationOf(
     `${security === 'none' ? 'http' : 'https'}://${host}:${port}`,
@@ -61,12 +66,22 @@ const transportOf = (
       true,
     );
   }
+  const exposure = (addresses: string[]): MailboxError | null =>
+    security === 'none' && addresses.some(isPublicAddress)
+      ? new MailboxError(msg('email.publicWithoutTls', { server: `${host}:${port}` }), true)
+      : null;
+  const exposed = exposure([hostOf(found.url)]);
+  if (exposed) throw exposed;
+  const resolveChecked: Resolve = (name, done) =>
+    resolve(name, (error, addresses) =>
+      done(error ?? exposure(addresses.map(({ address }) => address)), addresses),
+    );
   return {
     host: found.url.hostname,
     port,
     secure: security === 'tls',
     ...(security === 'tls' ? {} : { doSTARTTLS: security === 'starttls' }),
-    tls: { lookup: guardedLookup(found, (name, done) => lookup(name, { all: true }, done)) },
+    tls: { lookup: guardedLookup(found, resolveChecked) },
   };
 };
 

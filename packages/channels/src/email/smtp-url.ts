@@ -1,15 +1,25 @@
 /** Reads `SMTP_URL`, whose query may ask for an OAuth2 login. */
+import { once } from 'node:events';
+import { connect, type Socket, type TcpNetConnectOpts } from 'node:net';
 import { mailPresets, presetTokenUrl } from '@perennial/domain/channel/mail-providers';
+import { isPublicAddress } from '@perennial/domain/net/address';
+import type { GetSocketHandler } from 'nodemailer/lib/mailer';
+import { type ConnectionUrlOptions, parseConnectionUrl } from 'nodemailer/lib/shared';
 import type { XOAuth2ProvisionCallback } from 'nodemailer/lib/xoauth2';
 import { guardedFetch } from '../guarded-fetch.ts';
 import { accessToken, type OAuthClient } from './oauth.ts';
 
 type OAuthLogin = OAuthClient & { user: string; tokenUrl: string };
 
+type OAuthOptions = { type: 'OAuth2'; user: string; provisionCallback: XOAuth2ProvisionCallback };
+
 type SmtpConnection = {
-  url: string;
-  auth?: { type: 'OAuth2'; user: string; provisionCallback: XOAuth2ProvisionCallback };
+  requireTLS: true;
+  getSocket?: GetSocketHandler;
+  auth?: ConnectionUrlOptions['auth'] | OAuthOptions;
 };
+
+type Dial = (options: TcpNetConnectOpts) => Socket;
 
 const oauthParameters = ['clientId', 'clientSecret', 'refreshToken', 'directoryId', 'tokenUrl', 'scope'];
 
@@ -32,19 +42,37 @@ export const parseSmtpUrl = (given: string): { url: string; oauth?: OAuthLogin }
     throw new Error('OAuth2 needs the parameter directoryId for Microsoft 365, or else a valid tokenUrl');
   url.username = '';
   for (const name of oauthParameters) url.searchParams.delete(name);
-  if (preset) url.searchParams.set('requireTLS', 'true');
   const scope = query.scope ?? preset?.oauth?.scope;
   return { url: url.href, oauth: { user, tokenUrl, clientId, clientSecret, refreshToken, scope } };
 };
 
-/** Nodemailer's options for the server and login. Each new connection gets a new access token. */
-export const smtpConnection = (smtpUrl: string): SmtpConnection => {
-  const { url, oauth } = parseSmtpUrl(smtpUrl);
-  if (!oauth) return { url };
+/** Each new connection gets a new access token. */
+const oauthOptions = (oauth: OAuthLogin): OAuthOptions => {
   // The operator chose this host, so it may be a private one.
   const fetch = guardedFetch({ allow: [new URL(oauth.tokenUrl).host], timeoutMs: 10_000 });
   const provisionCallback: XOAuth2ProvisionCallback = (_user, _renew, done) => {
     accessToken(oauth.tokenUrl, oauth, fetch).then((token) => done(null, token), done);
   };
-  return { url, auth: { type: 'OAuth2', user: oauth.user, provisionCallback } };
+  return { type: 'OAuth2', user: oauth.user, provisionCallback };
+};
+
+/** Connects first, so that the address that was reached decides whether TLS is required. */
+const relaySocket =
+  (dial: Dial): GetSocketHandler =>
+  ({ host = 'localhost', port = 587, localAddress, connectionTimeout: timeout }, done) => {
+    const socket = dial({ host, port, localAddress, timeout });
+    const giveUp = (): Socket => socket.destroy(new Error('Connection timeout'));
+    once(socket.once('timeout', giveUp), 'connect').then(() => {
+      socket.off('timeout', giveUp).setTimeout(0);
+      done(null, { connection: socket, requireTLS: isPublicAddress(socket.remoteAddress ?? '') });
+    }, done);
+  };
+
+/** Nodemailer's options for the server and login. Only a relay at a private address, without a login, may lack TLS. */
+export const smtpConnection = (smtpUrl: string, dial: Dial = connect): SmtpConnection => {
+  const { url, oauth } = parseSmtpUrl(smtpUrl);
+  const given = parseConnectionUrl(url);
+  const auth = oauth ? oauthOptions(oauth) : given.auth;
+  const mayBePlain = !(auth || given.secure || given.requireTLS);
+  return { ...given, auth, requireTLS: true, ...(mayBePlain && { getSocket: relaySocket(dial) }) };
 };

@@ -1,11 +1,13 @@
 /** OAuth2 logins and providers' limits, against a local SMTP server. */
+import { connect } from 'node:net';
 import { fakeServer } from '@perennial/testkit/channels/fake-server';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
+import { createTransport } from 'nodemailer';
 import { expect, onTestFinished, test } from 'vitest';
 import { emailChannel } from '../email.ts';
 import { verifySmtp } from '../verify-smtp.ts';
 import { smtpFailure } from './smtp-failure.ts';
-import { parseSmtpUrl } from './smtp-url.ts';
+import { parseSmtpUrl, smtpConnection } from './smtp-url.ts';
 
 const from = 'desk@vendor.example';
 const message = { key: 'k', tenant: 'v', thread: 't', to: 'a@acme.example', subject: 's', text: 't' };
@@ -14,12 +16,12 @@ test.each([
   ['clientSecret=s%2B1&scope=smtp', 'grant_type=client_credentials&client_secret=s%2B1&scope=smtp'],
   ['refreshToken=1//r', 'grant_type=refresh_token&refresh_token=1%2F%2Fr'],
 ])('logs in with XOAUTH2 for %s, and mail waits while there is no valid token', async (query, grant) => {
-  const smtp = await smtpFarSide({ login: { user: from, password: 'valid', isToken: true } });
+  const smtp = await smtpFarSide({ login: { user: from, password: 'valid', isToken: true }, startTls: true });
   let issued: object = { error: 'invalid_client' };
   const oauth = await fakeServer(({ body }) =>
     Response.json(body === `client_id=app&${grant}` ? issued : {}),
   );
-  const smtpUrl = `smtp://desk%40vendor.example@127.0.0.1:${smtp.port}?clientId=app&tokenUrl=${oauth.url}&${query}`;
+  const smtpUrl = `smtp://desk%40vendor.example@127.0.0.1:${smtp.port}?tls.rejectUnauthorized=false&clientId=app&tokenUrl=${oauth.url}&${query}`;
   const channel = emailChannel({ smtpUrl, from });
   onTestFinished(async () => {
     channel.close();
@@ -38,11 +40,28 @@ test.each([
   expect(smtp.sessions).toMatchObject([{ user: from }]);
 });
 
-test('a known host supplies the token URL and scope, and requires TLS', () => {
+test.each([
+  ['10.0.0.5', '', false, [false]],
+  ['10.0.0.5', '&requireTLS=true', false, []],
+  ['93.184.216.34', '', false, []],
+  ['93.184.216.34', '&requireTLS=false', false, []],
+  ['93.184.216.34', '', true, [true]],
+])('a relay at %s%s, STARTTLS %s, gets mails over TLS: %j', async (address, query, startTls, secure) => {
+  const smtp = await smtpFarSide({ startTls });
+  onTestFinished(smtp.close);
+  // The socket goes to loopback, and only reports the address.
+  const dial = (options) => Object.defineProperty(connect(options), 'remoteAddress', { value: address });
+  const url = `smtp://127.0.0.1:${smtp.port}?tls.rejectUnauthorized=false${query}`;
+  const sent = createTransport(smtpConnection(url, dial)).sendMail({ from, to: message.to, text: 'code' });
+  await (secure.length > 0 ? sent : expect(sent).rejects.toThrow('STARTTLS'));
+  expect(smtp.sessions.map((session) => session.secure)).toEqual(secure);
+});
+
+test('a known host supplies the token URL and scope', () => {
   expect(
     parseSmtpUrl('smtp://d@smtp.office365.com:587?directoryId=x&clientId=a&clientSecret=s'),
   ).toMatchObject({
-    url: 'smtp://smtp.office365.com:587?requireTLS=true',
+    url: 'smtp://smtp.office365.com:587',
     oauth: {
       tokenUrl: 'https://login.microsoftonline.com/x/oauth2/v2.0/token',
       scope: 'https://outlook.office365.com/.default',

@@ -20,6 +20,8 @@ export const email = {
     'The mail server reports "Unsafe Login". Turn on IMAP in the NetEase mailbox settings, and use an authorisation code as the password.',
   'email.noFolder': 'The mailbox has no folder {folder}.',
   'email.connectionFailed': 'The connection to {server} failed: {detail}',
+  'email.publicWithoutTls':
+    '{server} is a public address, so its login must be encrypted. Use TLS or STARTTLS.',
   'email.noTls':
     'A connection to {server} without encryption is not allowed. Use TLS, or have the operator list it in {setting}.',
   'email.privateHost': '{server} is not a public address. Have the operator list it in {setting}.',

@@ -23,6 +23,7 @@ export const email = {
     '邮件服务器提示“Unsafe Login”。请在网易邮箱设置中开启 IMAP 服务，并使用授权码作为密码。',
   'email.noFolder': '邮箱中没有文件夹 {folder}。',
   'email.connectionFailed': '连接 {server} 失败：{detail}',
+  'email.publicWithoutTls': '{server} 是公网地址，登录必须加密。请改用 TLS 或 STARTTLS。',
   'email.noTls': '不允许以不加密的方式连接 {server}。请使用 TLS，或请运维人员将其加入 {setting}。',
   'email.privateHost': '{server} 不是公网地址。请运维人员将其加入 {setting}。',
   'email.notRfc822': '请以 Content-Type message/rfc822 发送邮件原文，而不是 {type}。',
