@@ -45,30 +45,35 @@ export const alertList = (alerts: readonly Alert[]): string =>
     ...(alerts.length > listedAlerts ? [`- … +${alerts.length - listedAlerts}`] : []),
   ].join('\n');
 
-const detailsOf = (alert: Alert): string[] => {
+/** For an internal note: labels, annotations and links may name other customers and internal systems. */
+export const alertDetails = (alerts: readonly Alert[]): string => {
+  const [alert] = alerts;
+  if (!alert || alerts.length > 1) return alertList(alerts);
   const { startsAt, generatorURL, dashboardURL, panelURL, valueString } = alert;
   const { summary: _, description, ...annotations } = alert.annotations;
   const { instance, ...labels } = alert.labels;
-  return [
+  const parts = [
     shorten(description?.trim() || summaryOf(alert), 8_000),
     shorten(pairs({ instance, ...labels }, 500).join('\n'), 4_000),
     pairs({ startsAt, valueString, generatorURL, dashboardURL, panelURL, ...annotations }, 2_000).join('\n'),
   ];
+  return shorten(parts.join('\n\n'), 20_000);
 };
 
+/** The site's customer reads both. */
 export const alertTicketText = (
   alerts: readonly [Alert, ...Alert[]],
   remarks: readonly string[],
 ): { title: string; description: string } => {
   const [first] = alerts;
   const isStorm = alerts.length > 1;
-  const parts = isStorm ? [alertRemarks.storm(alerts.length), alertList(alerts)] : detailsOf(first);
+  const summary = isStorm ? alertRemarks.storm(alerts.length) : shorten(summaryOf(first), 8_000);
   const names = [...new Set(alerts.map(({ name }) => name))].join(', ');
   return {
     title: isStorm
       ? `${oneLine(names, 150)} (${alerts.length} ${inBoth((t) => t('alert.plural'), ' / ')})`
       : oneLine(summaryOf(first), 200),
-    description: shorten([...remarks, ...parts].join('\n\n'), 20_000),
+    description: [summary, ...remarks].join('\n\n'),
   };
 };
 

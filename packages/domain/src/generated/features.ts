@@ -63,7 +63,7 @@ export const permissions = {
   "metric-mapping.write": ["engineer","lead"],
   "capacity.write": ["agent","lead","engineer"],
   "collector.run": ["agent","lead","engineer"],
-  "collector.output": ["agent","lead","engineer","customer-owner"],
+  "collector.output": ["agent","lead","engineer"],
   "contract-year.read": ["agent","lead","engineer","customer","qa","project-manager","customer-owner","administrator","auditor"],
   "contract-year.export": ["customer-owner","lead","project-manager","administrator","auditor"],
   "customer.read": ["agent","lead","engineer","qa","project-manager","administrator"],

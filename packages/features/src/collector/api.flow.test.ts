@@ -101,7 +101,7 @@ test('collectors need the product file, a signature and a current agent, and eac
   agent.serve({ checks: agentChecks({ folder: agent.folder, target, log: () => {} }), waitMs: 100 });
 });
 
-test('an outage is collected once, and its raw output is for staff and the owner for 30 days', async () => {
+test('an outage is collected once, and its raw output is for staff only, for 30 days', async () => {
   await seen();
   const [first, second] = [await open(), await open()];
   const [run] = await runsOf(first);
@@ -133,10 +133,12 @@ test('an outage is collected once, and its raw output is for staff and the owner
     customer: 'acme',
     actor: { id: 'owner', kind: 'customer', role: 'customer-owner' },
   };
-  const after = async (days) =>
+  const agent = { ...scope, actor: { id: 'agent', kind: 'person', role: 'agent' } };
+  const after = async (days, reader = agent) =>
     JSON.stringify(
-      await evidenceOf({ store, now: () => clock.now + days * 86_400_000 }, owner, record, 'en'),
+      await evidenceOf({ store, now: () => clock.now + days * 86_400_000 }, reader, record, 'en'),
     );
+  expect(await after(0, owner)).not.toContain('王芳');
   expect(await after(29)).toContain('王芳');
   expect(await after(30)).not.toContain('王芳');
 

@@ -5,7 +5,7 @@ export const meta = defineFeature({
   uses: ['monitor'],
   permissions: {
     'collector.run': staff,
-    'collector.output': [...staff, 'customer-owner'],
+    'collector.output': staff,
   },
   jobs: { 'ticket-evidence': {}, 'collector-run': {} },
 });

@@ -11,6 +11,8 @@ export type AlertEpisode = {
   no: string;
   /** The ticket collects a storm. */
   folded: boolean;
+  /** It opened its ticket, which does not have the note with its labels yet. */
+  noteDue?: true;
   receivedAt: number;
   endedAt?: number;
 };
@@ -30,5 +32,7 @@ export interface AlertRepository {
   /** Adds episodes of one site, unless they exist. Earlier episodes of the same alerts end, also if their end was never reported. */
   add(tenant: string, episodes: readonly AlertEpisode[]): Promise<void>;
   end(tenant: string, episodes: readonly AlertEpisode[]): Promise<void>;
+  /** Clears `noteDue` for the episodes of a ticket. */
+  noted(tenant: string, no: string): Promise<void>;
   count(tenant: string, no: string): Promise<{ total: number; firing: number }>;
 }

@@ -54,6 +54,9 @@ export const alertRepository = ({ rows }: Pick<StoreContext, 'rows'>): AlertRepo
     }));
     if (writes.length > 0) await rows.alerts.bulkWrite(writes, { ordered: false });
   },
+  async noted(tenant, no) {
+    await rows.alerts.updateMany({ tenant, no, noteDue: true }, { $unset: { noteDue: '' } });
+  },
   count: async (tenant, no) => ({
     total: await rows.alerts.countDocuments({ tenant, no }),
     firing: await rows.alerts.countDocuments({ tenant, no, ...firing }),

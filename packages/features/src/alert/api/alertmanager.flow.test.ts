@@ -110,8 +110,14 @@ const resolve = async (no: string) => {
     archive: false,
   });
 };
-const notes = () =>
-  world.given.flatMap(({ envelope }) => (envelope.name === 'updates' ? [envelope.body.text] : []));
+const updates = (isDetails: boolean) =>
+  world.given.flatMap(({ envelope: { name, id, body } }) =>
+    name === 'updates' && (id === 'alert-details') === isDetails && body.visibility === 'internal'
+      ? [body.text]
+      : [],
+  );
+const notes = () => updates(false);
+const details = () => updates(true);
 const labelled = (fingerprint: string, more: object) =>
   anAlert(fingerprint, { labels: { ...labels, ...more } });
 
@@ -244,7 +250,8 @@ describe('storms', () => {
     expect(others).toEqual([]);
     const { title, description, level } = await ticketOf(no);
     expect([title, level]).toEqual(['Down (600 条告警 / alerts)', 'P1']);
-    expect(description).toContain('instance=db-0:9100');
+    expect(description).not.toContain('db-0');
+    expect(details()).toEqual([expect.stringContaining('instance=db-0:9100')]);
 
     world.clock.now += 3_600_000;
     expect(numbers((await send(storm('Down', 590, 602))).json.items)).toEqual([no]);
@@ -259,7 +266,7 @@ describe('storms', () => {
   test('a storm ends with its group, although the sender left some ends out', async () => {
     await send(storm('Cut', 0, 12));
     await send(storm('Cut', 0, 10, { status: 'resolved' }), { status: 'resolved', truncatedAlerts: 2 });
-    expect(world.given.map(({ envelope }) => envelope.name)).toEqual(['alert-ended']);
+    expect(world.given.map(({ envelope }) => envelope.name)).toEqual(['updates', 'alert-ended']);
   });
 
   test('a critical alert among minor ones gets a ticket of its own level', async () => {
@@ -286,9 +293,45 @@ describe('what a ticket keeps', () => {
       }),
     );
     expect(ticket.title).toBe(`${'😀'.repeat(199)}…`);
-    expect(ticket.description.length).toBeLessThanOrEqual(20_000);
+    expect(details()[0].length).toBeLessThanOrEqual(20_000);
     for (const kept of ['instance=db-7:5432', 'https://wiki.example/db', 'http://prometheus/graph?x'])
-      expect(ticket.description).toContain(kept);
+      expect(details()[0]).toContain(kept);
+  });
+
+  test('the customer reads the summary, and no label, annotation or link', async () => {
+    const { no, description } = await open(
+      anAlert('k-private', {
+        labels: { ...labels, neighbour: 'PRIVATE-label' },
+        annotations: {
+          summary: 'Disk full',
+          description: 'PRIVATE-text',
+          runbook_url: 'https://PRIVATE-wiki',
+        },
+        generatorURL: 'http://PRIVATE-prometheus',
+        dashboardURL: 'http://PRIVATE-dashboard',
+        valueString: 'PRIVATE-value',
+      }),
+    );
+    expect(description).toBe('Disk full');
+    const read = await world.as('acme', 'GET', `/v1/tickets/${no}`);
+    expect([read.status, JSON.stringify([read.json, await ticketOf(no)]).includes('PRIVATE')]).toEqual([
+      200,
+      false,
+    ]);
+    expect(details()[0].match(/PRIVATE/g)).toHaveLength(6);
+  });
+
+  test('a note that Temporal could not take is added by the retry, once', async () => {
+    world.flow.answer = async () => {
+      throw new DomainError('flow.unavailable', coded({ message: 'away' }), { retryAfterS: 5 });
+    };
+    const alerts = [anAlert('k-late-1'), anAlert('k-late-2')];
+    expect((await send(alerts)).status).toBe(503);
+    expect((await alertsOf()).filter(({ fingerprint }) => fingerprint?.startsWith('k-late'))).toHaveLength(2);
+    world.flow.answer = stored;
+    world.given.length = 0;
+    for (const _ of [1, 2]) expect((await send(alerts)).status).toBe(200);
+    expect(details()).toEqual(Array(2).fill(expect.stringContaining('no row since 08:40')));
   });
 
   test('the number of alerts that the sender left out, also when it grows', async () => {
@@ -308,12 +351,8 @@ describe('what a ticket keeps', () => {
     });
     const ticket = await open(alert, { version: '1', orgId: 1, state: 'alerting' });
     expect(ticket).toMatchObject({ title: 'Disk', urgency: 'normal' });
-    for (const kept of [
-      'value=97',
-      'http://grafana/d/1',
-      'no severity label',
-      `filed under ${ticket.module}`,
-    ])
+    expect(details()[0]).toMatch(/value=97.*http:\/\/grafana\/d\/1/s);
+    for (const kept of ['no severity label', `filed under ${ticket.module}`])
       expect(ticket.description).toContain(kept);
   });
 });
@@ -336,6 +375,7 @@ describe('the end of an alert', () => {
 
   test('is told to its ticket with the instant it ended', async () => {
     const { json } = await send([anAlert('f-end')]);
+    world.given.length = 0;
     await send([anAlert('f-end', ended)]);
     expect(world.given).toMatchObject([
       {
@@ -347,6 +387,7 @@ describe('the end of an alert', () => {
 
   test('told twice has the same id, so that it is noted once', async () => {
     await send([anAlert('f-twice')]);
+    world.given.length = 0;
     await send([anAlert('f-twice', ended)]);
     await send([anAlert('f-twice', ended)]);
     expect(new Set(world.given.map((g) => g.envelope.id)).size).toBe(1);
@@ -361,7 +402,8 @@ describe('the end of an alert', () => {
     await send([anAlert('f-gone')]);
     for (const row of await world.store.starts.lease(world.clock.now, 1_000, 500))
       await world.store.starts.done(row.id);
-    world.flow.answer = async () => {
+    world.flow.answer = async (given) => {
+      if (given.envelope.name !== 'alert-ended') return stored(given);
       throw new DomainError('ticket.archived', coded({ message: 'over' }));
     };
     const { status } = await send([anAlert('f-gone', ended), anAlert('f-after-gone')]);

@@ -1,6 +1,6 @@
 /** Gives each firing alert of a site its ticket. */
 
-import { alertList, alertRemarks } from '@perennial/compose/alert';
+import { alertDetails, alertList, alertRemarks } from '@perennial/compose/alert';
 import { priorityOf } from '@perennial/domain/alert/priority';
 import type { Alert } from '@perennial/domain/alert/schema';
 import { DomainError } from '@perennial/domain/errors';
@@ -25,6 +25,7 @@ const record = async (
   no: string,
   placed: readonly Placed[],
   outcomeOf: (one: Placed, at: number) => Outcome['outcome'],
+  more: { noteDue?: true } = {},
 ): Promise<void> => {
   const episodes = placed.map(({ alert: { fingerprint, startedAt, name }, priority, folded }) => ({
     site,
@@ -35,6 +36,7 @@ const record = async (
     no,
     folded,
     receivedAt,
+    ...more,
   }));
   await deps.store.alerts.add(scope.tenant, episodes);
   for (const [at, one] of placed.entries()) {
@@ -52,7 +54,8 @@ const open = async (batch: Batch, placed: readonly Placed[]): Promise<void> => {
       priority: first.priority,
       previous: [...new Set(placed.flatMap(({ previous }) => previous ?? []))],
     });
-    await record(batch, no, placed, (_, at) => (repeated ? 'known' : at === 0 ? 'opened' : 'folded'));
+    const outcomeOf = (_: Placed, at: number) => (repeated ? 'known' : at === 0 ? 'opened' : 'folded');
+    await record(batch, no, placed, outcomeOf, { noteDue: true });
   } catch (e) {
     if (!(e instanceof DomainError) || e.code !== 'request.invalid') throw e;
     for (const { alert } of placed) batch.report(alert, e);
@@ -80,6 +83,18 @@ const remark = async (batch: Batch, ticket: TicketRecord, isFiring: boolean): Pr
     await note(batch, no, `alert-truncated:${batch.truncated}`, truncated);
 };
 
+/** Gives new tickets their alerts' labels and links. If that fails, the sender's retry finds the notes still due. */
+const noteDetails = async (batch: Batch, alerts: readonly Alert[]): Promise<void> => {
+  const history = await historyOf(batch, alerts);
+  const dueAt = (alert: Alert): string | undefined =>
+    history.of(alert).find(({ startedAt, noteDue }) => noteDue && startedAt === alert.startedAt)?.no;
+  for (const [no, some] of Map.groupBy(alerts, dueAt)) {
+    if (no === undefined) continue;
+    if ((await note(batch, no, 'alert-details', alertDetails(some))) !== 'no-workflow')
+      await batch.deps.store.alerts.noted(batch.scope.tenant, no);
+  }
+};
+
 export const fireAlerts = async (batch: Batch, alerts: readonly Alert[]): Promise<void> => {
   const { deps, scope, report } = batch;
   const mapping = await everyItem((page) => deps.store.registers.list(scope, 'alert-severities', page));
@@ -97,6 +112,7 @@ export const fireAlerts = async (batch: Batch, alerts: readonly Alert[]): Promis
   for (const placed of plan.open) await open(batch, placed);
   for (const [no, placed] of plan.add) await add(batch, no, placed);
   for (const { alert, no } of plan.known) report(alert, { no, outcome: 'known' });
+  await noteDetails(batch, alerts);
   const firing = new Set(plan.known.filter(({ isFiring }) => isFiring).map(({ no }) => no));
   for (const no of new Set([...firing, ...plan.add.keys()])) {
     const ticket = await ticketOf(no);

@@ -53,7 +53,6 @@ const requestOf = async (batch: Batch, { alerts, priority, previous }: Opening):
     urgency,
     ...(level && { level, levelReason: shorten(`severity=${first.labels.severity}`, 500) }),
     requester: { name: shorten(`alert ${first.name}`, 100) },
-    ...(first.generatorURL ? { dataScope: shorten(first.generatorURL, 500) } : {}),
     attachments: [],
     fingerprint: first.fingerprint,
   };

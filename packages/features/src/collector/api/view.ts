@@ -34,7 +34,7 @@ const runSchema = model('CollectorRun', {
       since: instant.optional(),
       count: z.number().optional(),
       session: z.number().optional(),
-      detail: z.string().optional().describe('Raw output, for staff and the customer’s owner'),
+      detail: z.string().optional().describe('Raw output, for staff only'),
     }),
   ),
   gaps: z
