@@ -67,10 +67,6 @@ POSTGRES_PASSWORD='$(secret)'
 STAGING_PASSWORD='$(secret)'
 EOF
 [ -z "${MONGODB_VERSION:-}" ] || echo "MONGODB_VERSION='$MONGODB_VERSION'" >>.env
-# Here and not in compose.yaml, so that an upgrade does not stop an existing installation's plans.
-for setting in PERENNIAL_SOURCE_FOLDERS=/srv/exports PERENNIAL_DATABASE_HOSTS=public; do
-  grep -qs "^${setting%=*}=" settings.env || printf '\n%s\n' "$setting" >>settings.env
-done
 # The containers read these as other users, whatever the umask was when they were copied.
 chmod -R a+rX Caddyfile mongodb temporal
 echo "Wrote $PWD/.env. Set SMTP_URL and MAIL_FROM in it, then run: docker compose up -d"

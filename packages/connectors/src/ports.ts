@@ -1,6 +1,6 @@
 /** What a check or a rollback step at a customer's site needs from the process that runs it. */
 import type { SecretName } from '@perennial/domain/migration/plan/rules';
-import { allowedAt, type SiteAllow } from '@perennial/domain/net/allow';
+import { allowedAt, reservedFor, type SiteAllow } from '@perennial/domain/net/allow';
 import type { AgentBox } from './upgrade/agent/port.ts';
 
 /** The site a step runs against; `connection` names a secret and never holds one. */
@@ -11,8 +11,8 @@ export type SiteTarget = {
   /** `secret:NAME` or `env:NAME`. */
   connection?: string;
   readOnlyConnection?: string;
-  /** The variables of the site's target. One that names a secret replaces the vendor's secret of its name. */
-  variables?: Record<string, string>;
+  /** The only secrets that its probes get: each name that a probe may use, and the secret behind it. */
+  secrets?: Record<string, SecretName>;
 };
 
 /**
@@ -30,6 +30,8 @@ export type ConnectorDeps = {
   commands: CommandTable;
   /** Internal hosts and networks that this step may call over HTTP; public addresses need no entry. */
   allow: readonly string[];
+  /** Hosts besides the site's `url` that may receive its secrets. */
+  ownHosts?: readonly string[];
   /** Sent with HTTP rollback steps, so that a repeated attempt can be recognised at the other end. */
   idempotencyKey?: string;
 };
@@ -53,6 +55,7 @@ export const connectorsFor = (
 ): ConnectorDeps => ({
   commands,
   allow: allowedAt(siteAllow, tenant, site),
+  ownHosts: reservedFor(siteAllow, tenant, site),
   idempotencyKey,
   resolveSecret: (name) => resolveSecret(name, tenant),
 });

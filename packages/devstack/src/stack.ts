@@ -210,8 +210,9 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
       PERENNIAL_STAGING_STARTER: staging.url,
       AUDIT_SEALER:
         env.AUDIT_SEALER || (options.services.some(({ name }) => name === 'worker') ? 'worker' : 'intake'),
-      // Sites of a local stack are on this machine.
+      // Sites and databases of a local stack are on this machine.
       PERENNIAL_SITE_ALLOW: env.PERENNIAL_SITE_ALLOW || 'localhost,127.0.0.1',
+      PERENNIAL_DATABASE_HOSTS: env.PERENNIAL_DATABASE_HOSTS || 'public,localhost,127.0.0.1',
       // Whoever starts the stack is the demo's vendor, and their settings are their own.
       PERENNIAL_ENV_ALLOW: env.PERENNIAL_ENV_ALLOW || 'demo-vendor=*',
       ...options.serviceEnv,

@@ -86,10 +86,10 @@ export const settings = {
     "Folders on the worker's own machine in which upgrade steps may run: `/srv/staging,tenant/site=/srv/erp`.",
   ),
   PERENNIAL_SOURCE_FOLDERS: listSetting(parseSourceFolders).describe(
-    'Folders from which migrations may read files, with their subfolders: `/srv/exports,tenant=/srv/acme`. If empty, any folder that the worker can read.',
+    'Folders from which migrations may read files, with their subfolders: `/srv/exports,tenant=/srv/acme`. An entry without a vendor gives each vendor the subfolder with its id. If empty, migrations read only uploads.',
   ),
   PERENNIAL_DATABASE_HOSTS: listSetting(parseDatabaseHosts).describe(
-    'Database servers to which migrations may connect directly: `public,db.example:5432,tenant=10.20.0.0/16`. `public` stands for all public addresses. If empty, any server.',
+    'Database servers to which migrations may connect directly: `public,db.example:5432,tenant=10.20.0.0/16`. `public` stands for all public addresses. If empty, `public`; a local stack adds loopback.',
   ),
   PERENNIAL_PRIVATE_FOLDER: z
     .string()

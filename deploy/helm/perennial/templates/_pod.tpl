@@ -67,13 +67,6 @@ TEMPORAL_TLS_CLIENT_KEY_PATH: /etc/temporal-client/tls.key
 {{- end }}
 {{- if ne $component "setup" }}
 AUDIT_SEALER: worker
-{{- /* An upgrade restricts migrations only if the installation already does, so that its plans keep working. */}}
-{{- $running := lookup "apps/v1" "Deployment" $root.Release.Namespace (printf "%s-worker" (include "perennial.name" $root)) }}
-{{- range $name, $value := dict "PERENNIAL_SOURCE_FOLDERS" "/srv/exports" "PERENNIAL_DATABASE_HOSTS" "public" }}
-{{- if or $root.Release.IsInstall (contains $name (toJson $running.spec)) }}
-{{ $name }}: {{ $value }}
-{{- end }}
-{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -79,10 +79,7 @@ playDemo(async (defer, keep, [file = '']) => {
   await Promise.all([installTryton(oldVersion), installPostgres(home)]);
   const ask = startCustomer(home, defer);
   defer(stopPerennial);
-  const people = await startVendor({
-    PERENNIAL_DATABASE_HOSTS: 'public',
-    PERENNIAL_SOURCE_FOLDERS: '/srv/exports',
-  });
+  const people = await startVendor({ PERENNIAL_DATABASE_HOSTS: 'public' });
   if (keep)
     say(
       `to use the CLI as the lead: export PERENNIAL_INTAKE=${people.lead.intake} PERENNIAL_KEY=${people.lead.token}`,

@@ -118,14 +118,16 @@ export const agentChecks = ({
     if (!content || offered === undefined) return;
     const connect = async () => {
       if (database === undefined) throw new Error("The agent's file has no checks.database");
-      return { url: database, trusted: true };
+      return { url: database, trusted: true, atAgent: true };
     };
     const site = {
       url: content.url,
       prometheus: content.prometheus,
       prometheusAuth: content.prometheusAuth,
       secret: agentSecrets(secrets),
+      prometheusSecret: agentSecrets(secrets),
       allow: hostsOf(content),
+      ownHosts: hostsOf(content),
       database: connect,
       localFolder: folder,
       ask: target.ask,

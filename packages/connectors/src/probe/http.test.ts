@@ -5,7 +5,8 @@ import { sourceOf } from '@perennial/domain/probe/rules';
 import { probeSchema } from '@perennial/domain/probe/schema';
 import { siteRow } from '@perennial/domain/register/site';
 import { monitorBody } from '@perennial/features/monitor/model';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { runSiteCheck } from '../gateway/check.ts';
 import { httpSite } from '../testing/http-site.ts';
 import { runProbe } from './run.ts';
 import { addressesOf, directSite } from './site.ts';
@@ -68,7 +69,7 @@ const deps = {
 };
 const run = (path, fields = {}, site = {}) =>
   runProbe(probeSchema.parse({ how: 'http', url: `site:${path}`, ...fields }), {
-    ...directSite({ url: erp.url }, deps),
+    ...directSite({ url: erp.url, secrets: { PW: 'secret:PW' } }, deps),
     ...site,
   });
 const redirect = (status, to) => `/${status}?to=${encodeURIComponent(to)}`;
@@ -147,6 +148,55 @@ test("Prometheus gets the site's credentials, and a target's variable selects th
   );
   expect(result.value).toBe(7);
   expect(received[0].headers).toMatchObject({ 'authorization': basic, 'x-scope-orgid': 'of-secret:PLANT' });
+});
+
+describe('a probe gets only the secrets that its site lists', () => {
+  const siteWith = (fields) =>
+    siteRow.parse({ id: 'plant', name: 'Plant', customer: 'acme', url: erp.url, ...fields });
+  const runAt = (site, fields, siteAllow = [{ target: '127.0.0.1' }]) =>
+    runSiteCheck(
+      { ...deps, siteAllow },
+      { tenant: 'north', site },
+      { id: 'check', probe: probeSchema.parse({ how: 'http', url: 'site:/login', ...fields }) },
+    );
+  const key = { headers: { 'X-Key': 'secret:KEY' } };
+
+  test.each([
+    key,
+    { headers: { 'X-Key': 'env:KEY' } },
+    { basicAuth: { user: 'ops', password: 'secret:KEY' } },
+    { body: 'key=${secret:KEY}' },
+  ])('%j is refused, also if the site uses that secret elsewhere', async (fields) => {
+    const site = siteWith({
+      connection: 'secret:KEY',
+      prometheusAuth: key,
+      secrets: { OTHER: 'secret:KEY' },
+    });
+    expect(await runAt(site, fields)).toMatchObject({
+      outcome: 'refused',
+      evidence: expect.stringContaining('does not list the secret KEY'),
+    });
+    expect(received).toEqual([]);
+  });
+
+  test.each([
+    { secrets: { KEY: 'secret:PLANT' } },
+    { target: { kind: 'script', folder: '/srv/erp', env: { KEY: 'secret:PLANT' } } },
+  ])('%j lists it', async (fields) => {
+    await runAt(siteWith(fields), key);
+    expect(received[0].headers['x-key']).toBe('of-secret:PLANT');
+  });
+
+  test('another host gets it only if the operator has named that host for this site', async () => {
+    const [site, fields] = [
+      siteWith({ secrets: { KEY: 'secret:KEY' } }),
+      { ...key, url: `${other.url}/login` },
+    ];
+    expect((await runAt(site, fields)).evidence).toContain('Secrets are sent only');
+    expect(received).toEqual([]);
+    await runAt(site, fields, [{ of: 'north/plant', target: '127.0.0.1' }]);
+    expect(received[0].headers['x-key']).toBe('of-secret:KEY');
+  });
 });
 
 const plain = { how: 'http', url: 'site:/' };

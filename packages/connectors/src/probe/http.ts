@@ -1,4 +1,5 @@
 import type { Probe } from '@perennial/domain/probe/rules';
+import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import { causeOf, reasonOf } from '../errors.ts';
 import { codedEvidence, evidenceOf } from '../evidence.ts';
@@ -11,16 +12,16 @@ import type { Finding, ProbeSite } from './port.ts';
 export const shownStatuses = (expected: number | readonly number[]): string => [expected].flat().join('/');
 
 /** The author of a probe may not read secrets, so must not be able to choose where they go. */
-const mayReceiveSecrets = ({ origin, host, hostname }: URL, { url = '', allow }: ProbeSite): boolean =>
-  origin === URL.parse(url)?.origin || allow.includes(host) || allow.includes(hostname);
+const mayReceiveSecrets = (
+  { origin, host, hostname }: URL,
+  { url = '', ownHosts = [] }: ProbeSite,
+): boolean => origin === URL.parse(url)?.origin || ownHosts.includes(host) || ownHosts.includes(hostname);
 
 export const probeHttp = async (probe: Probe & { how: 'http' }, site: ProbeSite): Promise<Finding> => {
   const { expectText, timeoutMs } = probe;
   const url = targetUrl(probe.url, { url: site.url });
   if (secretsOf(probe).length > 0 && !mayReceiveSecrets(url, site))
-    throw new Error(
-      `Secrets are sent only to the site's url and to hosts in PERENNIAL_SITE_ALLOW, not to ${url.origin}.`,
-    );
+    throw new CodedError(msg('probe.secretElsewhere', { origin: url.origin }));
   const prepared = await prepareRequest(probe, site.secret);
   const { mask } = prepared;
   const expected = [probe.expectStatus].flat();

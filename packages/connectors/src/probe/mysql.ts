@@ -1,9 +1,8 @@
 import { isUtf8 } from 'node:buffer';
-import { once } from 'node:events';
-import type { Socket } from 'node:net';
 import { isBlank, type Lexeme, lexSql } from '@perennial/domain/sql/lexer';
 import type { Query } from 'mysql2';
-import { addressOf } from '../database/mysql/address.ts';
+import { connectMysql } from '../database/mysql/connect.ts';
+import type { GuardedSocket } from '../sql/guarded-socket.ts';
 import type { Reader, Row } from './reader.ts';
 
 const reading = /^(?:USAGE|SELECT|SHOW VIEW|SHOW DATABASES|PROCESS|REPLICATION CLIENT|\w+ MONITOR)$/;
@@ -36,26 +35,19 @@ const rowsOf = (result: unknown): (string | null)[][] =>
 
 export const mysqlReader = async (
   url: string,
-  socket: Socket,
+  socket: GuardedSocket,
   timeoutMs: number,
   database?: string,
 ): Promise<Reader> => {
-  const { socketPath, ...address } = addressOf(url);
-  if (socketPath !== undefined) throw new Error('A database is named by host and port');
-  const { default: mysql } = await import('mysql2');
-  const connection = mysql.createConnection({
-    ...address,
+  const options = {
     ...(database && { database }),
-    stream: () => socket.connect(address.port ?? 3306, address.host ?? ''),
     rowsAsArray: true,
     dateStrings: true,
     jsonStrings: true,
     supportBigNumbers: true,
     bigNumberStrings: true,
-  });
-  // A lost connection also rejects the running query.
-  connection.on('error', () => undefined);
-  await once(connection, 'connect');
+  };
+  const connection = await connectMysql(url, options, (endpoint) => socket.openLink(endpoint));
   const client = connection.promise();
   const run = async (sql: string) => rowsOf((await client.query(sql))[0]);
   const stream = (query: Query, onRow: (row: Row) => void): Promise<[]> =>

@@ -2,6 +2,14 @@ import type { SecretName } from '@perennial/domain/migration/plan/rules';
 import type { HttpAuth, ProbeResult } from '@perennial/domain/probe/rules';
 import type { UpgradeTarget } from '../upgrade/ports.ts';
 
+export type DatabaseAddress = {
+  url: string;
+  /** The operator named it, so it may be an internal address. */
+  trusted: boolean;
+  /** A site agent connects, from inside a network that may use any address range. */
+  atAgent?: boolean | undefined;
+};
+
 /** What a probe may use of its site. */
 export type ProbeSite = {
   /** A rehearsal's copy, which must not redirect probes to the live site. */
@@ -11,11 +19,15 @@ export type ProbeSite = {
   prometheusAuth?: HttpAuth | undefined;
   /** Internal hosts and networks that may be called. */
   allow: readonly string[];
-  /** `trusted`: the operator named it, so it may be an internal address. */
-  database: () => Promise<{ url: string; trusted: boolean }>;
+  /** Hosts besides that of `url` that may receive the site's secrets. */
+  ownHosts?: readonly string[] | undefined;
+  database: () => Promise<DatabaseAddress>;
   /** Used if the role of `database` lacks a privilege that the query needs. */
   fallbackDatabase?: ProbeSite['database'] | undefined;
+  /** Resolves a name that a probe's author chose. Rejects unless the site lists it. */
   secret?: ((name: SecretName) => Promise<string>) | undefined;
+  /** Resolves the names in `prometheusAuth`, which is part of the site's own entry. */
+  prometheusSecret?: ProbeSite['secret'];
   /** The site's folder, if this process runs on the site's machine. */
   localFolder?: string;
   ask?: UpgradeTarget['ask'];

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
-import type { Socket } from 'node:net';
 import pg from 'pg';
+import { connectPostgres } from '../database/postgres/connect.ts';
+import type { GuardedSocket } from '../sql/guarded-socket.ts';
 import type { Reader, Row } from './reader.ts';
 
 /**
@@ -28,18 +29,14 @@ const urlOfDatabase = (url: string, name: string): string => {
 
 export const postgresReader = async (
   url: string,
-  socket: Socket,
+  socket: GuardedSocket,
   timeoutMs: number,
   database?: string,
 ): Promise<Reader> => {
-  const client = new pg.Client({
-    connectionString: database ? urlOfDatabase(url, database) : url,
-    stream: () => socket,
-    application_name: 'perennial-check',
-  });
-  // A lost connection also rejects the running query.
-  client.on('error', () => undefined);
-  await client.connect();
+  const client = await connectPostgres(
+    { connectionString: database ? urlOfDatabase(url, database) : url, application_name: 'perennial-check' },
+    (endpoint) => socket.openLink(endpoint),
+  );
   let transaction: Promise<unknown> | undefined;
   // A cursor is otherwise planned for its first rows.
   const begin = () =>

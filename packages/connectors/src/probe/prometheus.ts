@@ -6,7 +6,7 @@ import type { ProbeSite } from './port.ts';
 /** An instant query. Only one finite number is a measurement: no series, several, or NaN are none. */
 export const queryPrometheus = async (
   query: string,
-  { prometheus: base, prometheusAuth: auth, allow, secret }: ProbeSite,
+  { prometheus: base, prometheusAuth: auth, allow, prometheusSecret: secret }: ProbeSite,
   timeoutMs?: number,
 ): Promise<Measurement> => {
   if (base === undefined) throw new Error('the site names no Prometheus');

@@ -1,27 +1,38 @@
+import type { SecretName } from '@perennial/domain/migration/plan/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import { type ConnectorDeps, isSecretName, type SiteTarget } from '../ports.ts';
-import type { ProbeSite } from './port.ts';
+import type { DatabaseAddress, ProbeSite } from './port.ts';
 
-export type SiteAddresses = SiteTarget & Pick<ProbeSite, 'prometheus' | 'prometheusAuth' | 'isScratch'>;
+export type SiteAddresses = SiteTarget &
+  Pick<ProbeSite, 'prometheus' | 'prometheusAuth' | 'isScratch'> &
+  Pick<DatabaseAddress, 'atAgent'>;
 
 export const addressesOf = (site: Site): SiteAddresses => {
   const { id, url, connection, readOnlyConnection, prometheus, prometheusAuth, target } = site;
-  const variables = target?.kind === 'agent' ? undefined : target?.env;
-  return { id, url, connection, readOnlyConnection, prometheus, prometheusAuth, variables };
+  const variables = Object.entries((target?.kind !== 'agent' && target?.env) || {});
+  const ofTarget = variables.flatMap(([name, value]) =>
+    isSecretName(value) ? [[name, value] as const] : [],
+  );
+  const secrets = { ...Object.fromEntries(ofTarget), ...site.secrets };
+  return { id, url, connection, readOnlyConnection, prometheus, prometheusAuth, secrets };
 };
+
+const keyOf = (name: SecretName): string => name.replace(/^\w+:/, '');
 
 /** A site as this process reaches it. `mayFallBack`: `connection` may serve what `readOnlyConnection` may not read. */
 export const directSite = (
-  { url, prometheus, prometheusAuth, connection, readOnlyConnection, variables, isScratch }: SiteAddresses,
-  { allow, resolveSecret }: Pick<ConnectorDeps, 'allow' | 'resolveSecret'>,
+  site: SiteAddresses,
+  { allow, ownHosts, resolveSecret }: Pick<ConnectorDeps, 'allow' | 'ownHosts' | 'resolveSecret'>,
   { mayFallBack = false } = {},
 ): ProbeSite => {
+  const { url, prometheus, prometheusAuth, connection, readOnlyConnection, secrets, isScratch, atAgent } =
+    site;
   const database = (name: string | undefined) => async () => {
     if (name === undefined) throw new CodedError(msg('siteTest.noConnection'));
     if (!isSecretName(name)) throw new Error('A connection is named as secret:NAME or env:NAME');
-    return { url: await resolveSecret(name), trusted: name.startsWith('env:') };
+    return { url: await resolveSecret(name), trusted: name.startsWith('env:'), atAgent };
   };
   return {
     url,
@@ -29,12 +40,17 @@ export const directSite = (
     prometheusAuth,
     isScratch,
     allow,
+    ownHosts,
     database: database(readOnlyConnection ?? connection),
     fallbackDatabase: mayFallBack && readOnlyConnection && connection ? database(connection) : undefined,
-    secret: (name) => {
-      const own = variables?.[name.replace(/^\w+:/, '')];
-      return resolveSecret(own !== undefined && isSecretName(own) ? own : name);
+    secret: async (name) => {
+      // An agent's resolver knows only the secrets in its own file.
+      const listed = atAgent ? name : secrets?.[keyOf(name)];
+      if (listed === undefined)
+        throw new CodedError(msg('probe.secretNotListed', { name, key: keyOf(name) }));
+      return resolveSecret(listed);
     },
+    prometheusSecret: (name) => resolveSecret(secrets?.[keyOf(name)] ?? name),
   };
 };
 
@@ -42,7 +58,7 @@ export const directSite = (
 export const agentSecrets =
   (secrets: Readonly<Record<string, string>> = {}): ConnectorDeps['resolveSecret'] =>
   async (name) => {
-    const key = name.replace(/^\w+:/, '');
+    const key = keyOf(name);
     const value = secrets[key];
     if (value === undefined) throw new Error(`The agent's file has no secrets.${key}`);
     return value;

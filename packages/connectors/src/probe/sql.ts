@@ -57,11 +57,11 @@ const runQuery = async (
   site: ProbeSite,
   { inputs = [], keepSession: keeps = false, anyRole, whole, signal }: SqlOptions,
 ): Promise<Finding> => {
-  const { url, trusted } = await site.database();
+  const { url, ...reach } = await site.database();
   const open = readerFor(url);
-  const key = hash('sha256', JSON.stringify([url, trusted, site.allow, timeoutMs]));
+  const key = hash('sha256', JSON.stringify([url, reach, site.allow, timeoutMs]));
   const idle = keeps ? takeSession(key) : undefined;
-  const socket = idle?.socket ?? new GuardedSocket({ allow: site.allow, trusted });
+  const socket = idle?.socket ?? new GuardedSocket({ allow: site.allow, ...reach });
   let readBefore = socket.bytesRead;
   const maxBytes = whole ? maxRowBytes : probeLimits.responseBytes;
   let isKept = false;

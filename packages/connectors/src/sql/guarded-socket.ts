@@ -1,9 +1,14 @@
 import { lookup } from 'node:dns';
+import { once } from 'node:events';
 import { Socket } from 'node:net';
 import { isAddress, mayReach, type Reach } from '@perennial/domain/net/address';
 import { guardedLookup } from '@perennial/domain/net/guarded-lookup';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
+import type { Endpoint } from '../database/link/dial.ts';
+import { directLink, type Link } from '../database/link/tls.ts';
+
+type Options = { allow: readonly string[]; trusted: boolean; atAgent?: boolean | undefined };
 
 /**
  * What a database client connects through, to nowhere the operator has not opened. `allow`: `host`, `host:port` and
@@ -13,11 +18,19 @@ import { msg } from '@perennial/messages/message';
 export class GuardedSocket extends Socket {
   readonly #allow: readonly string[];
   readonly #trusted: boolean;
+  readonly #atAgent: boolean;
 
-  constructor({ allow, trusted }: { allow: readonly string[]; trusted: boolean }) {
+  constructor({ allow, trusted, atAgent = false }: Options) {
     super();
     this.#allow = allow;
     this.#trusted = trusted;
+    this.#atAgent = atAgent;
+  }
+
+  async openLink(endpoint: Endpoint | undefined): Promise<Link> {
+    await once(this.connect(endpoint?.port, endpoint?.host), 'connect');
+    this.setNoDelay();
+    return this.#atAgent ? { stream: this, isPublic: false } : directLink(this);
   }
 
   override connect(port: unknown, host?: unknown): this {

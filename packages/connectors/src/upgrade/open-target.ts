@@ -1,10 +1,9 @@
 /** Opens a site's configured target. */
-import type { SecretName } from '@perennial/domain/migration/plan/rules';
-import { allowedAt } from '@perennial/domain/net/allow';
+import { allowedAt, reservedFor } from '@perennial/domain/net/allow';
 import type { ScriptHost, TargetRef } from '@perennial/domain/upgrade/target/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
-import type { ConnectorDeps, ConnectorHost } from '../ports.ts';
+import { type ConnectorDeps, type ConnectorHost, isSecretName } from '../ports.ts';
 import type { AgentBox } from './agent/port.ts';
 import { agentTarget } from './agent/target.ts';
 import { journalTarget } from './journal/open.ts';
@@ -14,7 +13,7 @@ import type { Shell } from './shell/port.ts';
 import { sshShell } from './shell/ssh.ts';
 
 /** Dependencies of one site's targets. */
-export type TargetHost = Pick<ConnectorDeps, 'resolveSecret' | 'allow'> & {
+export type TargetHost = Pick<ConnectorDeps, 'resolveSecret' | 'allow' | 'ownHosts'> & {
   /** Local folders, including subfolders, in which the operator allows this site's scripts. */
   folders: readonly string[];
   agentBox?: (agent: string) => AgentBox;
@@ -27,11 +26,10 @@ export const targetHostOf = (
 ): TargetHost => ({
   resolveSecret: (name) => host.resolveSecret(name, tenant),
   allow: allowedAt(host.siteAllow, tenant, site),
+  ownHosts: reservedFor(host.siteAllow, tenant, site),
   folders: allowedAt(host.siteFolders ?? [], tenant, site),
   ...(agentBox ? { agentBox: (agent) => agentBox({ tenant, site, agent }) } : {}),
 });
-
-const isSecretName = (value: string): value is SecretName => /^(secret|env):/.test(value);
 
 export const shellOf = async ({ ssh, folder }: ScriptHost, host: TargetHost): Promise<Shell> => {
   if (ssh) return sshShell({ ...ssh, key: await host.resolveSecret(ssh.key), allow: host.allow });

@@ -42,6 +42,10 @@ export const parseSiteFolders = (text: string): SiteAllow[] => parseEntries(text
 export const allowedAt = (entries: readonly SiteAllow[], tenant: string, site: string): string[] =>
   entries.filter(({ of }) => of === undefined || of === `${tenant}/${site}`).map(({ target }) => target);
 
+/** The entries that name this site, without those that all sites share. */
+export const reservedFor = (entries: readonly SiteAllow[], tenant: string, site: string): string[] =>
+  entries.filter(({ of }) => of === `${tenant}/${site}`).map(({ target }) => target);
+
 /** What is open to any site of a tenant: of a step that is written for all of them. */
 export const allowedIn = (entries: readonly SiteAllow[], tenant: string): string[] =>
   entries.filter(({ of }) => of === undefined || of.startsWith(`${tenant}/`)).map(({ target }) => target);

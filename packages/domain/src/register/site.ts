@@ -5,6 +5,7 @@ import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { maintenance } from '../freeze/schema.ts';
 import { closed } from '../input/closed.ts';
+import { rule } from '../input/rule.ts';
 import { secretName } from '../input/secret-name.ts';
 import { webUrl } from '../input/web-url.ts';
 import { httpAuth } from '../probe/http-schema.ts';
@@ -58,6 +59,10 @@ export const siteRow = closed({
   prometheus: webUrl.optional(),
   /** The password, token or tenant header that it needs. */
   prometheusAuth: httpAuth.optional(),
+  /** The secrets that its HTTP probes may send, under the names that the probes use. */
+  secrets: z
+    .record(z.string().regex(/^[A-Z][A-Z0-9_]{0,62}$/, rule('site.secretKey')), secretName)
+    .optional(),
   /** How steps of an upgrade are carried out there. */
   target: targetRef.optional(),
   /** They add to the product file's. A site with an agent has its `cover` in the agent's file. */

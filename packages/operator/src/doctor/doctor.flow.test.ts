@@ -19,7 +19,7 @@ import { ok } from './finding.ts';
 import { checkBackup, checkHolidays, withStore } from './store.ts';
 import { checkWorkers } from './temporal.ts';
 
-const smtp = await smtpFarSide({ login: { user: 'desk', password: 'hunter2' } });
+const smtp = await smtpFarSide({ login: { user: 'desk', password: 'hunter2' }, startTls: true });
 const { address } = temporalAddress();
 const temporal = temporalOf({ temporal: address, namespace: freshName('doctor') });
 const healthy = {
@@ -27,10 +27,8 @@ const healthy = {
   TEMPORAL_ADDRESS: address,
   TEMPORAL_NAMESPACE: temporal.namespace,
   PERENNIAL_MASTER_KEY: randomBytes(32).toString('base64'),
-  SMTP_URL: `smtp://desk:hunter2@127.0.0.1:${smtp.port}`,
+  SMTP_URL: `smtp://desk:hunter2@127.0.0.1:${smtp.port}?tls.rejectUnauthorized=false`,
   AUDIT_ANCHORS: tmpdir(),
-  PERENNIAL_SOURCE_FOLDERS: '/srv/exports',
-  PERENNIAL_DATABASE_HOSTS: 'public',
 };
 const connection = Connection.lazy({ address });
 const polling = new AbortController();
@@ -103,7 +101,7 @@ test('a queue without a worker fails and names the process; with it, all checks 
   void poll(taskQueues.copy);
   const report = await run();
   expect(problems(report)).toEqual({});
-  expect(report.checks).toHaveLength(16);
+  expect(report.checks).toHaveLength(15);
   expect(report.ok).toBe(true);
   expect(JSON.stringify(report)).not.toContain('hunter2');
 });
@@ -211,11 +209,6 @@ test('holiday data is a warning from 60 days before its end, and a failure after
       remedy: expect.stringContaining(`holidays-${last + 1}.csv`),
     });
   }));
-
-test.each(['PERENNIAL_SOURCE_FOLDERS', 'PERENNIAL_DATABASE_HOSTS'])('warns without %s', async (setting) => {
-  const sources = (await run({ [setting]: '' })).checks.find(({ name }) => name === 'sources');
-  expect(sources).toMatchObject({ status: 'warning', remedy: expect.stringContaining(`set ${setting} for`) });
-});
 
 test('a disk with less than 1 GiB fails, also when another could not be read', () => {
   expect(checkDisk({ '/data': 2 ** 29, '/anchors': 2 ** 31, 'MongoDB': undefined })).toMatchObject({

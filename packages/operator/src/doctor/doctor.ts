@@ -10,7 +10,6 @@ import { checkDisk, freeBytesAt } from './disk.ts';
 import { type Finding, failed, messageOf, unknown } from './finding.ts';
 import { checkKernel, checkOpenFiles, checkPdf, orOwnKernel } from './host.ts';
 import { checkSmtp } from './smtp.ts';
-import { checkSources } from './sources.ts';
 import {
   checkBackup,
   checkClock,
@@ -81,7 +80,6 @@ export const diagnose = async (
     'smtp': checkSmtp(env.SMTP_URL || ready?.smtp, env),
     'clock': after('the store', store, () => withStore({ uri }, (opened) => checkClock(opened, now))),
     'holidays': after('the store', store, () => withStore({ uri }, (opened) => checkHolidays(opened, now()))),
-    'sources': Promise.resolve(checkSources(env)),
     'disk': disk().catch((error: unknown) =>
       unknown(`not checked: ${messageOf(error)}`, 'run this as the user that runs Perennial'),
     ),

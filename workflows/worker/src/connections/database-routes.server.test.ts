@@ -7,8 +7,7 @@ import { mariadbMissing, startMariadb } from '@perennial/connectors/testing/mari
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { sshdMissing, startSshd } from '@perennial/connectors/testing/sshd';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { parseDatabaseHosts } from './database-hosts.ts';
-import { allowedFor } from './vendor-list.ts';
+import { hostsFor, parseDatabaseHosts } from './database-hosts.ts';
 
 const postgres = await startPostgres();
 afterAll(() => postgres.stop());
@@ -17,19 +16,19 @@ const { host } = new URL(postgres.url);
 const ask = async (url, setting, deps = {}) => {
   const kind = url.startsWith('postgres') ? 'postgres' : 'mysql';
   const source = await openSource({ kind, connection: 'secret:OLD' }, async () =>
-    routeDatabase(deps, 'north', url, allowedFor(parseDatabaseHosts(setting), 'north')),
+    routeDatabase(deps, 'north', url, hostsFor(parseDatabaseHosts(setting), 'north')),
   );
   return source.ask('SELECT 7', 1, 30_000).finally(source.close);
 };
 
-test.each(['', host, '127.0.0.1', 'public,north=127.0.0.0/8'])(
+test.each([host, '127.0.0.1', 'public,north=127.0.0.0/8'])(
   'the setting "%s" allows the server',
   async (setting) => {
     expect(await ask(postgres.url, setting)).toEqual([['7']]);
   },
 );
 
-test.each(['public', '127.0.0.1:1', `south=${host}`, '10.0.0.0/8'])(
+test.each(['', 'public', '127.0.0.1:1', `south=${host}`, '10.0.0.0/8'])(
   'the setting "%s" does not',
   async (setting) => {
     for (const url of [postgres.url, postgres.url.replace('127.0.0.1', 'localhost')])

@@ -13,9 +13,9 @@ import type { Logger } from '@perennial/service-kit/logger';
 import type { Upgrades } from '@perennial/service-kit/upgrade';
 import type { readSettings } from '../env.ts';
 import { builtInStaging } from './built-in-staging.ts';
+import { hostsFor } from './database-hosts.ts';
 import { checkSourcePath } from './source-folders.ts';
 import { uploadCache } from './uploads.ts';
-import { allowedFor } from './vendor-list.ts';
 
 type Settings = ReturnType<typeof readSettings>;
 
@@ -64,7 +64,7 @@ export const openConnections = (
       if (as === 'folder')
         return checkSourcePath(value, tenant, { allowed: env.PERENNIAL_SOURCE_FOLDERS, own });
       // The operator wrote the value of a variable.
-      const allowed = name.startsWith('env:') ? undefined : allowedFor(env.PERENNIAL_DATABASE_HOSTS, tenant);
+      const allowed = name.startsWith('env:') ? undefined : hostsFor(env.PERENNIAL_DATABASE_HOSTS, tenant);
       return routeDatabase(routes, tenant, value, allowed);
     },
     upgrades: { path: /^\/links\//, handle: agents.accept },

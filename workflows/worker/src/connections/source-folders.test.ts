@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { openSource } from '@perennial/connectors/database/open-source';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-const tablesIn = async (path, allowed = '', own = []) => {
+const tablesIn = async (path, allowed = `north=${root}`, own = []) => {
   const rules = { allowed: parseSourceFolders(allowed), own: own.map((name) => `${root}/${name}`) };
   const source = await openSource({ kind: 'files', connection: 'secret:OLD' }, () =>
     checkSourcePath(`${root}/${path}`, 'north', rules),
@@ -33,7 +33,18 @@ test('a link within the folder is read, and one that is no table is ignored', as
   expect(await tablesIn('src', `north=${root}/src`)).toEqual(['link', 'src']);
 });
 
-test('a path with .. is refused, also where no folders are configured', async () => {
+test('an empty setting allows no folder', async () => {
+  await expect(tablesIn('src', '')).rejects.toThrow('PERENNIAL_SOURCE_FOLDERS');
+});
+
+test('an entry without a vendor gives each vendor only its own subfolder', async () => {
+  for (const vendor of ['north', 'south']) cpSync(`${root}/src`, `${root}/${vendor}/k3`, { recursive: true });
+  expect(await tablesIn('north/k3', root)).toEqual(['src']);
+  for (const path of ['south/k3', 'src', ''])
+    await expect(tablesIn(path, root)).rejects.toThrow('PERENNIAL_SOURCE_FOLDERS');
+});
+
+test('a path with .. is refused', async () => {
   await expect(tablesIn('src/../src-private')).rejects.toThrow('".."');
 });
 
@@ -44,8 +55,8 @@ test.each(['src-private', 'src/out', 'missing'])('%s is outside the vendor’s f
 
 test('Perennial’s own data is refused inside an allowed folder, also through a link', async () => {
   const own = ['src-private'];
-  await expect(tablesIn('src-private', root, own)).rejects.toThrow('own data');
-  expect(await tablesIn('', root, own)).toEqual([]);
+  await expect(tablesIn('src-private', undefined, own)).rejects.toThrow('own data');
+  expect(await tablesIn('', undefined, own)).toEqual([]);
   symlinkSync('src-private/src-private.csv', `${root}/link.csv`);
-  await expect(tablesIn('', root, own)).rejects.toThrow('own data');
+  await expect(tablesIn('', undefined, own)).rejects.toThrow('own data');
 });

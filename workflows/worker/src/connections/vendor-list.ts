@@ -16,9 +16,3 @@ export const parseVendorList = (
       if (fault !== undefined) throw new Error(fault);
       return { tenant, value };
     });
-
-/** Undefined for an empty setting, which restricts nothing, so that existing plans keep working. */
-export const allowedFor = (entries: readonly VendorEntry[], tenant: string): string[] | undefined =>
-  entries.length === 0
-    ? undefined
-    : entries.filter((entry) => (entry.tenant ?? tenant) === tenant).map(({ value }) => value);

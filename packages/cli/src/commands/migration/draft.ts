@@ -17,6 +17,7 @@ import type { ConnectionName, Encoding, Source } from '@perennial/domain/migrati
 import { isFileKind } from '@perennial/domain/migration/plan/source-kind';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { selectionOf } from '@perennial/domain/migration/target/selection';
+import { uploadFiles } from './uploads.ts';
 
 type Options = Record<Side, string> &
   Partial<
@@ -37,6 +38,18 @@ const connectionOf = (text: string, side: Side): ConnectionName => {
   const [, kind, name] = /^(secret|env|upload):([A-Za-z0-9_][A-Za-z0-9._-]{0,62})$/.exec(text) ?? [];
   if (name === undefined) throw usage(t('migration.connectionFormat', { side }));
   return kind === 'env' || kind === 'upload' ? `${kind}:${name}` : `secret:${name}`;
+};
+
+/** Uploads a local file or folder under a new name, so that it cannot change the files of another plan. */
+const sourceOf = async (
+  cli: Cli,
+  { source, kind }: Options,
+): Promise<Pick<Source, 'kind' | 'connection'>> => {
+  if (source === '' || !existsSync(resolve(cli.cwd, source)))
+    return { kind, connection: connectionOf(source, 'source') };
+  const upload = `files-${randomUUID().slice(0, 8)}`;
+  const uploaded = await uploadFiles(cli, upload, [source]);
+  return { kind: isFileKind(kind) ? kind : uploaded.kind, connection: `upload:${upload}` };
 };
 
 const unknownTable = (message: string, name: string, { tables }: SchemaInfo): CliFailure => {
@@ -99,15 +112,10 @@ const mappingOf = async (
 };
 
 export const draft = async (cli: Cli, options: Options): Promise<void> => {
-  const { kind, encoding, timeZone, sourceSchema, targetSchema, site, name, out, createTarget } = options;
+  const { encoding, timeZone, sourceSchema, targetSchema, site, name, out, createTarget } = options;
   const { pair = [], include = [], exclude = [], loadOnly = false } = options;
   if (out !== undefined && !options.replace && existsSync(resolve(cli.cwd, out)))
     throw usage(t('migration.fileExists', { out }));
-  const source = {
-    connection: connectionOf(options.source, 'source'),
-    ...(encoding && { encoding }),
-    ...(sourceSchema !== undefined && !isFileKind(kind) && { schema: sourceSchema }),
-  };
   const target = {
     connection: connectionOf(options.target, 'target'),
     ...(targetSchema !== undefined && { schema: targetSchema }),
@@ -115,6 +123,12 @@ export const draft = async (cli: Cli, options: Options): Promise<void> => {
   if (createTarget && pair.length > 0)
     throw usage(t('usage.conflict', { name: '--pair', other: '--create-target' }));
   const mapping = await mappingOf(cli, options);
+  const { kind, connection } = await sourceOf(cli, options);
+  const source = {
+    connection,
+    ...(encoding && { encoding }),
+    ...(sourceSchema !== undefined && !isFileKind(kind) && { schema: sourceSchema }),
+  };
   const ends = { source: { kind, ...source }, target: { kind: 'postgres' as const, ...target } };
 
   // Each request needs its own idempotency key, even if the user gave one.

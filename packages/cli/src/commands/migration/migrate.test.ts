@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { textHash } from '@perennial/domain/hash/text';
@@ -110,6 +110,22 @@ test('init says where the tables are when the schema has none', async () => {
   api.reply({ body: { ...legacy(), engine: 'files', tables: [] } });
   const empty = await perennial('init', '--kind', 'files', '--source', 'env:OLD', '--target', 'env:NEW');
   expect(empty.err).toContain('The source folder has no readable files');
+});
+
+test('init uploads a local folder, and drafts the plan from the upload', async () => {
+  mkdirSync(join(cwd, 'exports'));
+  file('exports/items.csv', 'a,b\n1,2\n');
+  api.reply(
+    { body: { id: 'f', name: 'items.csv' } },
+    { body: { ...legacy(), engine: 'files' } },
+    { body: fresh() },
+  );
+  const { out } = await perennial('init', '--source', 'exports', '--target', 'env:NEW', '--json');
+  const { source } = JSON.parse(out);
+  expect(source).toMatchObject({ kind: 'files', connection: expect.stringMatching(/^upload:/) });
+  expect(sent()[0]).toMatch(/^POST \/v1\/migration-uploads/);
+  expect(JSON.stringify(api.seen[0])).toContain(source.connection.slice('upload:'.length));
+  expect(bodyOf(1).source).toEqual({ kind: 'files', connection: source.connection });
 });
 
 test('init pairs tables that are named, and knows only those there are', async () => {

@@ -45,6 +45,19 @@ const send = async ({ intake }: Cli, upload: string, path: string): Promise<Migr
     return (await intake.post('/v1/migration-uploads', request)).body;
   });
 
+type Uploaded = { items: MigrationUpload[]; kind: 'files' | 'bacpac' };
+
+export const uploadFiles = async (cli: Cli, upload: string, given: string[]): Promise<Uploaded> => {
+  const paths = (await Promise.all(given.map((name) => filesAt(cli, name)))).flat();
+  const names = paths.map((path) => basename(path));
+  const twice = names.find((name, i) => names.indexOf(name) !== i);
+  if (twice !== undefined) throw usage(t('migration.uploadTwice', { name: twice }));
+  if (paths.length === 0) throw usage(t('migration.noFiles'));
+  const items: MigrationUpload[] = [];
+  for (const path of paths) items.push(await send(cli, upload, path));
+  return { items, kind: names.some((name) => /\.bacpac$/i.test(name)) ? 'bacpac' : 'files' };
+};
+
 export const addUploads: AddCommands = (migrate, cli) => {
   const { intake } = cli;
 
@@ -53,14 +66,7 @@ export const addUploads: AddCommands = (migrate, cli) => {
     .argument('<name>')
     .argument('<files...>')
     .action(async (upload, given) => {
-      const paths = (await Promise.all(given.map((name) => filesAt(cli, name)))).flat();
-      const names = paths.map((path) => basename(path));
-      const twice = names.find((name, i) => names.indexOf(name) !== i);
-      if (twice !== undefined) throw usage(t('migration.uploadTwice', { name: twice }));
-      if (paths.length === 0) throw usage(t('migration.noFiles'));
-      const items: MigrationUpload[] = [];
-      for (const path of paths) items.push(await send(cli, upload, path));
-      const kind = names.some((name) => /\.bacpac$/i.test(name)) ? 'bacpac' : 'files';
+      const { items, kind } = await uploadFiles(cli, upload, given);
       cli.printResult({ items }, () => lines(filesTable(items), t('migration.uploaded', { kind, upload })));
     });
 

@@ -16,13 +16,8 @@ const resolvesInside = (folder: string, path: string): Promise<boolean> =>
     () => false,
   );
 
-/** `allowed` is undefined if the operator has not restricted folders. */
-export const requireAllowedFolder = async (
-  folder: string,
-  allowed: readonly string[] | undefined,
-): Promise<void> => {
+export const requireAllowedFolder = async (folder: string, allowed: readonly string[]): Promise<void> => {
   if (folder.split(sep).includes('..')) throw setupFault(msg('source.parentInPath'));
-  if (allowed === undefined) return;
   const matches = await Promise.all(allowed.map((root) => resolvesInside(root, folder)));
   if (!matches.includes(true)) throw setupFault(msg('source.folderNotAllowed'));
 };

@@ -3,7 +3,12 @@
  * token that is valid in this process only. Its host stays as written, so TLS still verifies the database's own certificate.
  */
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { connect, type TcpNetConnectOpts } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { msg } from '@perennial/messages/message';
+import { linkDown } from '../source-error.ts';
+import { directLink, type Link } from './tls.ts';
 
 export type Endpoint = { host: string; port: number };
 
@@ -39,13 +44,32 @@ export const routed = (
   return connectionString + marker + token;
 };
 
-/** Undefined if the driver connects by itself. Drivers ignore the fragment that holds the token. */
-export const dialRoute = async (connectionString: string): Promise<Duplex | undefined> => {
-  const stream = await routeOf(connectionString)?.dial();
-  const unchanged = () => stream;
-  // pg expects a socket that it has yet to connect.
-  const connect = (): void => queueMicrotask(() => stream?.emit('connect'));
-  return stream && Object.assign(stream, { connect, setNoDelay: unchanged, setKeepAlive: unchanged });
+export const dialHost = async (options: TcpNetConnectOpts): Promise<Duplex> => {
+  const socket = connect({
+    noDelay: true,
+    keepAlive: true,
+    timeout: 10_000,
+    autoSelectFamily: true,
+    ...options,
+  });
+  socket.once('timeout', () => socket.destroy(linkDown(msg('source.unreachable'))));
+  await once(socket, 'connect');
+  return socket.setTimeout(0);
+};
+
+/**
+ * Connects by the string's route, or else to `endpoint`. Undefined for a Unix socket, which has no endpoint and is
+ * opened by the driver. Drivers ignore the fragment that holds the token.
+ */
+export const dialRoute = async (
+  connectionString: string,
+  endpoint: Endpoint | undefined,
+  timeout: number,
+): Promise<Link | undefined> => {
+  const route = routeOf(connectionString);
+  if (!route) return endpoint && directLink(await dialHost({ ...endpoint, timeout }));
+  const stream = await route.dial();
+  return route.kind === 'direct' ? directLink(stream) : { stream, isPublic: false };
 };
 
 export const addressText = ({ host, port }: Endpoint): string =>

@@ -1,11 +1,9 @@
 import { lookup } from 'node:dns/promises';
-import { once } from 'node:events';
-import { connect } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { isForbidden, isPublicAddress, isWithin } from '@perennial/domain/net/address';
 import { msg } from '@perennial/messages/message';
-import { linkDown, setupFault } from '../source-error.ts';
-import { addressText, type Endpoint } from './dial.ts';
+import { setupFault } from '../source-error.ts';
+import { addressText, dialHost, type Endpoint } from './dial.ts';
 
 /** `allowed` has hosts, `host:port`, networks, and `public` for every public address. It dials the addresses that it checked. */
 export const dialAllowed = async (endpoint: Endpoint, allowed: readonly string[]): Promise<Duplex> => {
@@ -16,15 +14,5 @@ export const dialAllowed = async (endpoint: Endpoint, allowed: readonly string[]
     (isNamed || isWithin(address, allowed) || (allowed.includes('public') && isPublicAddress(address)));
   const addresses = await lookup(endpoint.host, { all: true });
   if (!addresses.every(isAllowed)) throw setupFault(msg('link.hostNotAllowed'));
-  const socket = connect({
-    ...endpoint,
-    noDelay: true,
-    keepAlive: true,
-    timeout: 10_000,
-    autoSelectFamily: true,
-    lookup: (_host, _options, done) => done(null, addresses),
-  });
-  socket.once('timeout', () => socket.destroy(linkDown(msg('source.unreachable'))));
-  await once(socket, 'connect');
-  return socket.setTimeout(0);
+  return dialHost({ ...endpoint, lookup: (_host, _options, done) => done(null, addresses) });
 };

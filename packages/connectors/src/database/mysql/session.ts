@@ -1,7 +1,8 @@
 import type { Connection } from 'mysql2';
 import { dialRoute } from '../link/dial.ts';
-import { sourceError } from '../source-error.ts';
+import { isSetupFault, sourceError } from '../source-error.ts';
 import { type Address, addressOf } from './address.ts';
+import { connectMysql } from './connect.ts';
 
 export type MysqlSession = Connection;
 
@@ -56,23 +57,17 @@ export const openSession = async (
   connectTimeoutMs = 10_000,
 ): Promise<{ client: MysqlSession; address: Address }> => {
   const address = addressOf(connectionString);
-  const { default: mysql } = await import('mysql2');
-  const client = mysql.createConnection({
-    ...address,
-    stream: await dialRoute(connectionString),
-    charset: 'utf8mb4_general_ci',
-    connectTimeout: connectTimeoutMs,
-    enableKeepAlive: true,
+  const client = await connectMysql(
+    connectionString,
+    { charset: 'utf8mb4_general_ci', connectTimeout: connectTimeoutMs },
+    (endpoint) => dialRoute(connectionString, endpoint, connectTimeoutMs),
+  ).catch((error: unknown) => {
+    if (isSetupFault(error)) throw error;
+    throw sourceError(error, 'cannot connect to the MySQL server', [
+      connectionString,
+      address.password ?? '',
+    ]);
   });
-  // Prevents an unhandled error event on an idle connection; the next query rejects anyway.
-  client.on('error', () => undefined);
-  const secrets = [connectionString, address.password ?? ''];
-  await new Promise<void>((resolve, reject) =>
-    client.connect((error) => {
-      if (error) reject(sourceError(error, 'cannot connect to the MySQL server', secrets));
-      else resolve();
-    }),
-  );
   try {
     for (const sql of settings) await textRows(client, sql);
   } catch (error) {

@@ -1,7 +1,8 @@
 import { explained } from '@perennial/domain/migration/message';
-import pg from 'pg';
+import type pg from 'pg';
 import { dialRoute } from '../link/dial.ts';
 import { setupFault } from '../source-error.ts';
+import { connectPostgres } from './connect.ts';
 import { ident } from './identifier.ts';
 
 /** Fixes the output formats regardless of server and role defaults. The checksums depend on it. */
@@ -53,18 +54,15 @@ export const openSession = async (options: SessionOptions): Promise<pg.Client> =
     schema,
     connectTimeoutMs = 10_000,
   } = options;
-  const stream = await dialRoute(connectionString);
-  const client = new pg.Client({
-    ...(stream && { stream: () => stream }),
-    connectionString,
-    application_name: name,
-    connectionTimeoutMillis: connectTimeoutMs,
-    keepAlive: true,
-    types: { getTypeParser: () => (raw: string) => raw },
-  });
-  // Prevents an unhandled error event on an idle connection; the next query rejects anyway.
-  client.on('error', () => undefined);
-  await client.connect();
+  const client = await connectPostgres(
+    {
+      connectionString,
+      application_name: name,
+      connectionTimeoutMillis: connectTimeoutMs,
+      types: { getTypeParser: () => (raw: string) => raw },
+    },
+    (endpoint) => dialRoute(connectionString, endpoint, connectTimeoutMs),
+  );
   await refusePooler(client, connectionString);
   const wanted = {
     ...settings(timeZone),

@@ -46,6 +46,7 @@ export const answerProbe = async (
   const site: ProbedSite = {
     url,
     isScratch,
+    atAgent: true,
     // In lower case, so that no HTTP probe can name it.
     connection: 'env:database',
     target,

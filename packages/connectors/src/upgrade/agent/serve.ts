@@ -61,7 +61,8 @@ const runTask = async (
       case 'probe':
         return { id, ...(await answerProbe(work, site, target, signal)) };
       case 'tool': {
-        const databases = async () => databaseUrlsOf(site).map((url) => ({ url, trusted: true, allow: [] }));
+        const databases = async () =>
+          databaseUrlsOf(site).map((url) => ({ url, trusted: true, atAgent: true, allow: [] }));
         return {
           id,
           results: await runTool({ plan, planHash: work.planHash, target, databases }, work.call, signal),

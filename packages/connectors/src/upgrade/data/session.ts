@@ -1,11 +1,12 @@
 /** A read-only session for our own queries of a site's database. */
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import { isMysqlAddress } from '../../database/mysql/address.ts';
+import type { DatabaseAddress } from '../../probe/port.ts';
 import { readerFor } from '../../probe/sql.ts';
 import { GuardedSocket } from '../../sql/guarded-socket.ts';
 import type { Query } from './catalogue.ts';
 
-export type Database = { url: string; trusted: boolean; allow: readonly string[] };
+export type Database = DatabaseAddress & { allow: readonly string[] };
 
 /** `name` is another database on the same server. */
 type Options = { name?: string | undefined; timeoutMs: number; signal: AbortSignal };

@@ -15,7 +15,7 @@ export type ProbedSite = SiteAddresses & {
   planVersion?: 1 | 2;
   /** Environment variables for command probes. */
   env: Record<string, string>;
-  deps: Pick<ConnectorDeps, 'resolveSecret' | 'allow'>;
+  deps: Pick<ConnectorDeps, 'resolveSecret' | 'allow' | 'ownHosts'>;
   /** Present if the site's target is an agent. */
   agent?: { box: AgentBox; protocol: () => Promise<number> } | undefined;
 };

@@ -99,7 +99,13 @@ export const identifyAtAgent = async (
   signal: AbortSignal,
 ): Promise<ReachedDatabase[]> => {
   const at = (route: DatabaseRoute, url: string | undefined) =>
-    url ? identifyDirectly(route, { allow: [], database: async () => ({ url, trusted: true }) }, signal) : [];
+    url
+      ? identifyDirectly(
+          route,
+          { allow: [], database: async () => ({ url, trusted: true, atAgent: true }) },
+          signal,
+        )
+      : [];
   const found = await Promise.all([
     identifyFromScripts(target, signal),
     at('DATABASE_URL', secrets?.DATABASE_URL ?? env?.DATABASE_URL),

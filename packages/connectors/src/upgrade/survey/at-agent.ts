@@ -34,7 +34,7 @@ export const surveyAtAgent = async (
   const url = databaseUrlsOf(site).at(-1);
   const place: SurveyedSite = {
     journal,
-    database: async () => (url ? { url, trusted: true, allow: [] } : undefined),
+    database: async () => (url ? { url, trusted: true, atAgent: true, allow: [] } : undefined),
   };
   if (request.part !== 'host') return sendable(await answerSurvey(place, request, signal));
   const signed = [...(data?.folders ?? []), ...(data?.cover?.files ?? [])];

@@ -2,7 +2,7 @@ export const migration = {
   'migration.preview': 'Preview only: nothing was written.',
   'migration.follow': 'To follow it: perennial migrate watch {no}',
   'migration.connectionFormat':
-    '--{side} takes secret:NAME (see `secret put`) or env:NAME, never a connection string.',
+    '--{side} takes secret:NAME (see `secret put`){side, select, source {, env:NAME or an existing folder or file} other { or env:NAME}}, never a connection string.',
   'migration.pairUnknown': '--pair: the {side} has no table "{name}".',
   'migration.pairFormat': '--pair {pair}: use OLD=NEW, e.g. cust=customer.',
   'migration.noFiles':

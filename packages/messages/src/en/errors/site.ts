@@ -12,6 +12,7 @@ export const site = {
   'site.host': 'Give a host name or IP address, without user or port.',
   'site.user': 'Give one user name.',
   'site.hostKey': 'Give the host key as `ssh-keyscan HOST` prints it, without the host: ssh-ed25519 AAAA...',
+  'site.secretKey': 'Use only capital letters, digits and _, and begin with a letter.',
   'site.variableName': 'Use only letters, digits and _.',
   'site.reservedVariable': 'Names that start with PERENNIAL_ are reserved.',
   'site.agentId': 'Use the ID under which the agent is registered.',

@@ -24,6 +24,10 @@ export const probe = {
   'probe.noDisk': 'The site agent finds no disk at {path}.',
   'probe.diskNeedsAgent':
     'A disk probe needs a site agent of release 0.3.0 or newer as the site’s checkAgent.',
+  'probe.secretNotListed':
+    'The site does not list the secret {key}. To let its probes send it, add `{key}: {name}` to the site’s `secrets`.',
+  'probe.secretElsewhere':
+    'Secrets are sent only to the site’s url and to hosts that PERENNIAL_SITE_ALLOW names for this site, not to {origin}.',
   'probe.sqlServer':
     'Live connections to SQL Server are not supported. Use an HTTP or TCP probe, or upload the query’s result.',
   'probe.notDatabaseUrl': 'The connection must be a postgres:// or mysql:// URL',

@@ -32,7 +32,7 @@ export const source = {
   'source.fileFailed': 'Cannot read {file}: {detail}',
   'source.parentInPath': 'The folder’s path must not contain "..". Store its full path in the secret.',
   'source.folderNotAllowed':
-    'The folder does not exist, or is not in the worker’s PERENNIAL_SOURCE_FOLDERS. Ask the operator to add it.',
+    'The folder does not exist, or the worker’s PERENNIAL_SOURCE_FOLDERS does not give it to this vendor. Upload the files, or ask the operator to add it.',
   'source.linkOut':
     '{file} is a link to something outside the folder. Copy the file into the folder, or remove the link.',
   'bacpac.unreadable': 'Cannot read the file as a .bacpac: {detail}. Check its path, or export it again.',
@@ -93,6 +93,12 @@ export const source = {
   'staging.noSql':
     'SQL on files needs a staging server. Add `staging` with `connection: built-in` to the plan.',
   'source.uploadKind': 'An upload can only be a source of kind `files` or `bacpac`.',
+  'link.noTls':
+    'The database has a public address but offers no TLS. Turn TLS on, or connect through a site agent or SSH. To send passwords and rows unencrypted, add {engine, select, mysql {ssl-mode=DISABLED} other {sslmode=disable}} to the connection string.',
+  'link.unverified':
+    'The database has a public address, and its certificate is untrusted, expired or issued for another host. Ask the operator to add its CA to NODE_EXTRA_CA_CERTS, or connect through a site agent or SSH. To accept any certificate, add {engine, select, mysql {ssl-mode=REQUIRED} other {sslmode=no-verify}} to the connection string.',
+  'link.publicIp':
+    'The database has a public address, so its certificate is verified. Use the host name in the certificate instead of the IP address, or add ssl-mode=VERIFY_CA to the connection string.',
   'link.hostNotAllowed':
     'The database’s host is not in the worker’s PERENNIAL_DATABASE_HOSTS. Ask the operator to add it, or connect through a site agent.',
   'link.needsHost':

@@ -269,6 +269,7 @@ export const setup = {
   'sites.version': 'Version shown on tickets',
   'sites.database': 'Database',
   'sites.readOnlyConnection': 'Read-only connection, for monitors',
+  'sites.secrets': 'Secrets that its probes may send',
   'sites.checkAgent': 'Site agent that runs the monitors',
   'sites.connection': 'Database connection, for checks',
   'sites.upgradesHint': 'Only needed if Perennial upgrades this site.',

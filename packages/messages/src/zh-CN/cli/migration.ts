@@ -5,7 +5,7 @@ export const migration = {
   'migration.preview': '仅为预览，未写入任何数据。',
   'migration.follow': '查看进度：perennial migrate watch {no}',
   'migration.connectionFormat':
-    '--{side} 须为 secret:NAME（见 `secret put`）或 env:NAME，不能直接填写连接串。',
+    '--{side} 须为 secret:NAME（见 `secret put`）{side, select, source {、env:NAME 或已存在的目录、文件} other {或 env:NAME}}，不能直接填写连接串。',
   'migration.pairUnknown': '--pair：{side, select, source {源库} other {目标库}}中没有表“{name}”。',
   'migration.pairFormat': '--pair {pair}：格式应为“源表=目标表”，如 cust=customer。',
   'migration.noFiles': '源目录中没有可读取的文件，请放入 .csv、.tsv、.txt、.dat、.bcp 或 .xlsx 文件。',

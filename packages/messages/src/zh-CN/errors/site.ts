@@ -14,6 +14,7 @@ export const site = {
   'site.host': '请填写主机名或 IP 地址，不含用户名和端口。',
   'site.user': '请填写一个用户名。',
   'site.hostKey': '请按 `ssh-keyscan HOST` 的输出填写主机公钥，不含主机名：ssh-ed25519 AAAA...',
+  'site.secretKey': '只能使用大写字母、数字和 _，且须以字母开头。',
   'site.variableName': '只能使用字母、数字和 _。',
   'site.reservedVariable': '以 PERENNIAL_ 开头的名称为系统保留。',
   'site.agentId': '请填写站点代理登记时的标识。',

@@ -24,6 +24,10 @@ export const probe = {
   'probe.disk': '{path} 所在磁盘已用 {percent}%，剩余 {free} GiB。',
   'probe.noDisk': '站点代理未找到 {path} 所在的磁盘。',
   'probe.diskNeedsAgent': '磁盘探测需要 0.3.0 或更高版本的站点代理，并将其设为站点的 checkAgent。',
+  'probe.secretNotListed':
+    '站点未登记密钥 {key}。如需在探测中使用，请在站点的 `secrets` 中添加 `{key}: {name}`。',
+  'probe.secretElsewhere':
+    '密钥只能发往站点的 url，或 PERENNIAL_SITE_ALLOW 中专为该站点列出的主机，不能发往 {origin}。',
   'probe.sqlServer': '不支持直接连接 SQL Server。请改用 HTTP 或 TCP 探测，或上传查询结果。',
   'probe.notDatabaseUrl': '连接串须以 postgres:// 或 mysql:// 开头',
   'probe.mayWrite': '该数据库账号有写权限（{privilege}），请改用只读账号。',

@@ -32,7 +32,8 @@ export const source = {
     '{tenant} 无权使用 {name}。可请运维人员设置 PERENNIAL_ENV_ALLOW={tenant}={key}，或将连接串保存为密钥：`perennial secret put {secret}`',
   'source.fileFailed': '无法读取 {file}：{detail}',
   'source.parentInPath': '目录路径不能包含“..”，请在密钥中填写完整路径',
-  'source.folderNotAllowed': '目录不存在，或未列入 worker 的 PERENNIAL_SOURCE_FOLDERS，请联系运维人员添加',
+  'source.folderNotAllowed':
+    '目录不存在，或 worker 的 PERENNIAL_SOURCE_FOLDERS 未向本服务商开放该目录。请上传文件，或联系运维人员添加',
   'source.linkOut': '{file} 是指向目录之外的链接，请把文件复制到该目录，或删除此链接',
   'bacpac.unreadable': '无法按 .bacpac 格式读取该文件：{detail}。请检查路径或重新导出',
   'bacpac.notFile': '数据源须为 .bacpac 文件，或只含一个此类文件的目录或上传',
@@ -79,6 +80,12 @@ export const source = {
   'sheet.rename': '请更正名称或删除该项。',
   'staging.noSql': '对文件使用 SQL 需要暂存库。请在方案中添加 `staging`，并设置 `connection: built-in`。',
   'source.uploadKind': '上传的文件只能用作 `files` 或 `bacpac` 类型的数据源',
+  'link.noTls':
+    '数据库位于公网，但未启用 TLS。请启用 TLS，或通过站点代理、SSH 连接。如确需明文传输密码和数据，请在连接串中加上 {engine, select, mysql {ssl-mode=DISABLED} other {sslmode=disable}}。',
+  'link.unverified':
+    '数据库位于公网，但其证书不受信任、已过期或与主机名不符。请运维人员将其 CA 加入 NODE_EXTRA_CA_CERTS，或通过站点代理、SSH 连接。如确需接受任意证书，请在连接串中加上 {engine, select, mysql {ssl-mode=REQUIRED} other {sslmode=no-verify}}。',
+  'link.publicIp':
+    '数据库位于公网，须校验证书。请将 IP 地址改为证书中的主机名，或在连接串中加上 ssl-mode=VERIFY_CA。',
   'link.hostNotAllowed': '数据库主机未列入 PERENNIAL_DATABASE_HOSTS。请联系运维人员添加，或通过站点代理连接',
   'link.needsHost': '连接串须为带主机名的 URL，且不能含 `host`、`port`、`socket` 参数',
   'link.twoRoutes': '连接串同时含有 `agent` 和 `ssh`，请只保留一个',

@@ -262,6 +262,7 @@ export const setup = {
   'sites.version': '工单中显示的版本',
   'sites.database': '数据库',
   'sites.readOnlyConnection': '只读连接（用于监控）',
+  'sites.secrets': '探测可使用的密钥',
   'sites.checkAgent': '执行监控的站点代理',
   'sites.connection': '数据库连接（用于自动检查）',
   'sites.upgradesHint': '仅在通过 Perennial 升级该站点时填写。',

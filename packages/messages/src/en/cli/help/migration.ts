@@ -6,7 +6,7 @@ export const migration = {
   'migrate --table': 'only this table, as named in the plan',
   'migrate --rule': 'only rows quarantined by this rule',
   'migrate init': 'draft a commented plan from the source and target databases',
-  'migrate init --source': 'connection of the source: secret:NAME, upload:NAME or env:NAME',
+  'migrate init --source': 'source: secret:NAME, upload:NAME, env:NAME, or a local folder or file to upload',
   'migrate init --target': 'connection of the target: secret:NAME or env:NAME',
   'migrate init --kind': 'kind of source',
   'migrate init --source-schema': 'schema of the source; for MySQL, the database',

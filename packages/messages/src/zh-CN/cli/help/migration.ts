@@ -9,7 +9,7 @@ export const migration = {
   'migrate --table': '只针对该表，使用方案中的表名',
   'migrate --rule': '只针对被该规则隔离的行',
   'migrate init': '根据源库和目标库生成带注释的方案草稿',
-  'migrate init --source': '源库连接：secret:NAME、upload:NAME 或 env:NAME',
+  'migrate init --source': '数据源：secret:NAME、upload:NAME、env:NAME，或要上传的本地目录、文件',
   'migrate init --target': '目标库连接：secret:NAME 或 env:NAME',
   'migrate init --kind': '数据源类型',
   'migrate init --source-schema': '源库的模式；MySQL 为数据库名',

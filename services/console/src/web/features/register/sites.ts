@@ -2,7 +2,7 @@
 
 import { type Json, valueAt } from '../../parts/form/bind.ts';
 import { choicesOf, timeZones, weekdayChoices } from '../../parts/form/choices.ts';
-import { commaList } from '../../parts/form/codecs.ts';
+import { assignments, commaList } from '../../parts/form/codecs.ts';
 import type { Field, Values } from '../../parts/form/fields.ts';
 import { contactsField } from './customers.ts';
 import { type Context, type Description, someNames } from './description.ts';
@@ -209,6 +209,15 @@ export const sites = (context: Context): Description<'sites'> => {
         half,
       },
       { kind: 'line', name: 'checkAgent', label: s('sites.checkAgent'), optional, half },
+      {
+        kind: 'line',
+        name: 'secrets',
+        label: s('sites.secrets'),
+        placeholder: 'ERP_KEY=secret:NAME',
+        codec: assignments(', ', /[,，]/),
+        optional,
+        half,
+      },
       ...upgradeFields(context),
     ],
     columns: [
