@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net';
 import { mailPresets, presetTokenUrl } from '@perennial/domain/channel/mail-providers';
 import { isPublicAddress } from '@perennial/domain/net/address';
-import type { GetSocketHandler } from 'nodemailer/lib/mailer';
 import { type ConnectionUrlOptions, parseConnectionUrl } from 'nodemailer/lib/shared';
+import type { SMTPTransportGetSocket } from 'nodemailer/lib/smtp-transport';
 import type { XOAuth2ProvisionCallback } from 'nodemailer/lib/xoauth2';
 import { guardedFetch } from '../guarded-fetch.ts';
 import { accessToken, type OAuthClient } from './oauth.ts';
@@ -15,7 +15,7 @@ type OAuthOptions = { type: 'OAuth2'; user: string; provisionCallback: XOAuth2Pr
 
 type SmtpConnection = {
   requireTLS: true;
-  getSocket?: GetSocketHandler;
+  getSocket?: SMTPTransportGetSocket;
   auth?: ConnectionUrlOptions['auth'] | OAuthOptions;
 };
 
@@ -58,9 +58,9 @@ const oauthOptions = (oauth: OAuthLogin): OAuthOptions => {
 
 /** Connects first, so that the address that was reached decides whether TLS is required. */
 const relaySocket =
-  (dial: Dial): GetSocketHandler =>
+  (dial: Dial): SMTPTransportGetSocket =>
   ({ host = 'localhost', port = 587, localAddress, connectionTimeout: timeout }, done) => {
-    const socket = dial({ host, port, localAddress, timeout });
+    const socket = dial({ host, port: Number(port), localAddress, timeout });
     const giveUp = (): Socket => socket.destroy(new Error('Connection timeout'));
     once(socket.once('timeout', giveUp), 'connect').then(() => {
       socket.off('timeout', giveUp).setTimeout(0);

@@ -1,8 +1,8 @@
 /** Database sessions that are kept for the next query, because connecting takes longer than a dashboard's query. */
-import type { Socket } from 'node:net';
+import type { GuardedSocket } from '../sql/guarded-socket.ts';
 import type { Reader } from './reader.ts';
 
-export type Session = { socket: Socket; reader: Reader };
+export type Session = { socket: GuardedSocket; reader: Reader };
 
 const idleMs = 30_000;
 const idle = new Map<string, Map<Session, NodeJS.Timeout>>();
