@@ -102,7 +102,8 @@ export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOption
   const knownFrom = (origins: readonly string[]) =>
     authenticate({
       findKey,
-      ...(identity ? { findSession: store.identity.sessions.find, origins } : {}),
+      findSession: store.identity.sessions.find,
+      origins,
       now,
     });
   const limited = limitCallers();

@@ -1,5 +1,6 @@
 /** Every route, asked by those it does not belong to. A route that is not in the table fails the first test. */
 
+import { siteContactActions } from '@perennial/domain/access/site-contact';
 import { creditCommands } from '@perennial/domain/credit/rules';
 import { postedCommands } from '@perennial/domain/ticket/rules';
 import { widgetRoutes } from '@perennial/features/field-work/testing/access-cases';
@@ -10,6 +11,7 @@ import type { TenancyRow as Row } from '@perennial/features/testing/tenancy-row'
 import { aBody } from '@perennial/features/testing/tenant';
 import { type Caller, openWorld, type World } from '@perennial/features/testing/world';
 import { surveyLinkRoutes } from '@perennial/features/training/testing/access-cases';
+import { declaredIn } from '@perennial/service-kit/may-declare';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
 const secretWord = 'only-for-acme';
@@ -523,9 +525,24 @@ const open = [
 
 let world: World;
 let acme: Acme;
+let siteContact: Record<string, string>;
+
 beforeAll(async () => {
   world = await openWorld();
   acme = await seedAcme(world, secretWord);
+  // Otherwise the routes of money would refuse customers' keys before they look at the record.
+  await world.store.identity.vendors.changeSettings(world.scopeOf('lead'), {
+    feeVisibleTo: 'everybody',
+    reason: 'test',
+  });
+  const contacts = [{ name: 'Lin', email: 'lin@acme.example' }];
+  await world.as('lead', 'PUT', '/v1/registers/sites', {
+    body: { rows: [{ id: 'acme-wuxi', name: 'Wuxi', customer: 'acme', contacts }] },
+  });
+  const [clerk] = await world.store.identity.clerks.find('north', contacts[0].email);
+  siteContact = {
+    authorization: `Bearer ${await world.store.identity.sessions.openForClerk(clerk, 'test')}`,
+  };
 });
 afterAll(() => world.close());
 
@@ -564,6 +581,29 @@ describe.each(table)('$route', (row) => {
     expect(row.other).toContain(status);
     expect(text).not.toContain(secretWord);
   });
+});
+
+test("no route that is open to a site's contact says anything of Acme's other sites", {
+  timeout: 300_000,
+}, async () => {
+  const allowed = declaredIn(world.app)
+    .filter(({ permission }) => siteContactActions.includes(permission))
+    .map(({ method, path }) => `${method} ${path}`);
+  const rows = table.filter(({ route }) => allowed.includes(route));
+  expect(rows.length).toBeGreaterThan(60);
+  for (const row of rows) {
+    const headers = { ...row.call?.headers, ...siteContact };
+    const { status, text } = await ask(undefined, { ...row, call: { ...row.call, headers } });
+    expect.soft([200, 201, 204, 403, 404, 409, 415, 422], row.route).toContain(status);
+    expect.soft(text, row.route).not.toContain(secretWord);
+    // An error may repeat what the request named.
+    if (status < 400)
+      expect.soft(text, row.route).not.toMatch(new RegExp(`acme-shanghai|acme-only|${acme.no}`));
+  }
+  for (const path of ['/v1/upgrades', '/v1/migrations', '/v1/approvals', '/v1/metrics'])
+    expect((await world.as(undefined, 'GET', path, { headers: siteContact })).json.messageCode).toBe(
+      'auth.siteContact',
+    );
 });
 
 test('nobody of them has changed anything of Acme', async () => {

@@ -1,4 +1,5 @@
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { withdrawalActor } from '@perennial/domain/ticket-import/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
@@ -343,6 +344,15 @@ test('an update rhythm is no promise with a credit', async () => {
   const t = await opened(v, 1_001);
   await t.say('update-due', { event: { data: { dueAt: dueOn(2) } } });
   expect(await listOf(v)).toEqual([]);
+});
+
+test("a refiled ticket's duplicate and a withdrawn import earn no credit", async () => {
+  const { v, first, next } = await three();
+  const other = await v.ticket();
+  await first.say('cancelled');
+  await other.say('cancelled', { record: { refiledAs: 'T-2001', mergedFrom: [first.record.no] } });
+  await next.say('cancelled', { event: { actor: withdrawalActor } });
+  expect((await amounts(v)).map(([, amount]) => amount)).toEqual([0, 0, 200]);
 });
 
 test('a refiled ticket earns no credit, also if an earlier release refiled it', async () => {

@@ -12,6 +12,33 @@ const formatter = /^packages\/messages\/src\/format\//;
 
 const retiredWays: RetiredWay[] = [
   {
+    pattern: /\bchannel\.deliver\(|\]\.deliver\(/,
+    allowed: [
+      /^packages\/channels\//,
+      /^services\/notification\/src\/dispatch\/dispatch\.ts$/,
+      // It pages staff who have just been chosen.
+      /^packages\/features\/src\/paging\/actions\/send\.ts$/,
+    ],
+    rule: 'queue a delivery with notify(), so that its reader is tested when it is sent',
+  },
+  {
+    pattern: /(?<!\/readers(\.ts)?'[\s\S]*)\brows\.(tickets|archive|events)\b/,
+    allowed: [
+      /^packages\/store\/src\/ticket\/(readers|flush|open|recover-opening|restamp)\.ts$/,
+      // These work for the system or for staff.
+      /^packages\/store\/src\/(alert|archive-index|concession|contract|erasure|opening|oversight|recalculation|ticket-import|watchdog)\//,
+      /^packages\/store\/src\/(delivery\/hold|run\/open-tickets|search\/(indexer|vocabulary)|ticket\/(count-guesses|same-outage))\.ts$/,
+      /^packages\/features\/src\/retention\//,
+      // These read the tickets that their callers have chosen.
+      /^packages\/store\/src\/(quarterly-report\/(facts|work-done)|search\/documents)\.ts$/,
+      /^packages\/features\/src\/(annual-review\/queries\/what-if|inbox\/queries\/ticket-heads)\.ts$/,
+      // These read no cancelled ticket, and only at a site or under a contract that the caller reads.
+      /^packages\/store\/src\/ticket\/open-at\.ts$/,
+      /^packages\/features\/src\/(contract-year\/queries\/reads|monitor\/queries\/repository)\.ts$/,
+    ],
+    rule: 'limit a query of tickets to its reader with @perennial/store/ticket/readers',
+  },
+  {
     pattern: /\b(c|Response)\.json\(/,
     allowed: [
       /^packages\/service-kit\/src\/route\.ts$/,

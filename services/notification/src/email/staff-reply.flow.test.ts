@@ -10,10 +10,6 @@ const grant = await desk.hire('ann');
 await desk.hire('bob');
 await desk.put('groups', { id: 'wms', name: 'Inventory', members: ['ann', 'bob'] });
 await desk.put('rotas', { id: 'night', name: 'Night', people: ['ann'], startsOn: '2026-01-01' });
-await store.identity.vendors.changeSettings(scopeOf('administrator'), {
-  subscribeContacts: false,
-  reason: 'test',
-});
 
 const restart = '已收到，正在重启财务服务，20分钟内恢复';
 const find = (mails, address, event) =>
@@ -33,27 +29,25 @@ const last = async (no) => (await desk.timeline(no)).findLast(({ data }) => data
 const receipt = async (address = ann) => find(await desk.mails(), address, 'answer')?.text;
 
 test.each(['opened', 'page'])(
-  'a reply to the %s mail ends the paging and reaches only the requester',
+  'a reply to a P1’s %s mail is a note, and ends the paging even if its sender is not verified',
   async (kind) => {
     const { no, [kind]: mail } = await open();
     expect(mail.subject).toContain('P1');
-    expect(mail.text).toMatch(
-      /客户：Acme.*acme-shanghai.*剩余.*王芳.*过账一直转圈.*接收人：王芳\nhttps.*发送给客户/s,
-    );
-    await desk.answer(mail, restart);
-    expect(await last(no)).toMatchObject({ kind: 'update-posted', data: { text: restart } });
+    expect(mail.text).toMatch(/客户：Acme.*acme-shanghai.*剩余.*王芳.*过账一直转圈.*https.*内部备注/s);
+    await desk.answer(mail, restart, {}, false);
+    expect(await last(no)).toMatchObject({ kind: 'note-added', data: { text: restart } });
     expect((await desk.paging(no)).ended).toMatchObject({ how: 'acknowledged', by: 'ann' });
     const mails = await desk.mails();
-    expect(mails.map(({ to }) => to).sort()).toEqual([ann, clerk]);
+    expect(mails.map(({ to }) => to).sort()).toEqual([ann]);
     expect(find(mails, ann, 'answer').text).toMatch(
-      /呼叫已停止.*补充：\n- 应急措施.*后续步骤.*剩余.*tickets\/T-/s,
+      /呼叫已停止.*补充：.*应急措施.*后续步骤.*剩余.*tickets\/T-/s,
     );
     await desk.page(no);
     expect((await desk.ticket(no)).milestones.acknowledgedAt).toBeDefined();
   },
 );
 
-test('an absence reply, an unverified one and that of somebody who is not paged leave the paging on', async () => {
+test('an absence reply and that of somebody who is not paged leave the paging on', async () => {
   const { no, page, mails } = await open();
   const away = '我正在休假，1月8日返回。';
   expect(await desk.answer(page, away)).toMatchObject({ ticket: no, triage: { reason: 'maybeAutomatic' } });
@@ -65,14 +59,12 @@ test('an absence reply, an unverified one and that of somebody who is not paged 
   expect(await desk.mails()).toEqual([]);
   expect((await desk.answer(page, '好', { 'Auto-Submitted': 'auto-generated' })).outcome).toBe('triage');
   await desk.mails();
-  await desk.answer(page, restart, {}, false);
-  expect(await receipt()).toContain('未能验证');
   await desk.answer(find(mails, bob, 'opened'), '请稍等');
   expect(await receipt(bob)).toContain('呼叫仍在继续');
   expect((await desk.paging(no)).ended).toBeUndefined();
 });
 
-test('a reply to a page of an earlier release ends the paging, but is not public', async () => {
+test('a verified reply without a personal token ends the paging, but is not public', async () => {
   const { no, page } = await open();
   const message = await desk.answer({ ...page, token: replyToken(desk.master, 'north', no) }, restart);
   expect([message.outcome, await last(no)]).toEqual(['triage', undefined]);
@@ -98,6 +90,7 @@ test.each([
   [{ Cc: `${clerk}, dba@supplier.example` }, 'dba@supplier.example'],
 ])('a reply with %j is a note because of %s', async (headers, cause) => {
   const { no, opened } = await open(false);
+  expect(opened.text).toMatch(/接收人：王芳\nhttps.*发送给客户/s);
   await desk.answer(opened, restart, headers);
   expect((await last(no)).kind).toBe(cause ? 'note-added' : 'update-posted');
   expect(await receipt()).toEqual(cause && expect.stringContaining(cause));

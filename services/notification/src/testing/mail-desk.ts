@@ -17,7 +17,9 @@ export const openMailDesk = async () => {
   const compose = composeMail({ store, master, replyTo: support, origins: [] });
   const outbox = [];
   const email = { deliver: async (message) => void outbox.push({ ...message, ...(await compose(message)) }) };
-  const deps = { ...box.deps, master, consoleUrl, intakeUrl: '', channels: { email } };
+  const posts = [];
+  const webhook = { deliver: async (message) => void posts.push(message) };
+  const deps = { ...box.deps, master, consoleUrl, intakeUrl: '', channels: { email, webhook } };
   const send = async (draft, verified = true) => {
     clock.now += 1_000;
     const arrival = {
@@ -34,6 +36,8 @@ export const openMailDesk = async () => {
   return {
     ...box,
     master,
+    dispatch: deps,
+    posts,
     send,
     paging,
     page: async (id, kind) => pageNext(deps, await paging(id, kind)),

@@ -308,6 +308,8 @@ test('a withdrawal removes only its own import, notifies nobody, and allows anot
   expect((await withdraw('wrong')).json).toEqual({ deleted: 1, cancelled: 1, remaining: 0 });
   expect([await listed(), await search('agent', '灭菌')]).toEqual([history, []]);
   expect((await get('agent', `/v1/tickets/${open.no}`)).state).toBe('cancelled');
+  expect((await world.as('acme', 'GET', `/v1/tickets/${open.no}`)).status).toBe(404);
+  expect((await world.as('acme', 'GET', '/v1/tickets')).text).not.toContain(open.no);
   expect((await sideEffects()).others).toBe(before.others);
   expect(await world.store.audit.verify('north', `ticket/${closed.no}`)).toEqual({ events: 2 });
   expect(await send(batch)).toMatchObject([{ outcome: 'closed' }, { outcome: 'open' }]);

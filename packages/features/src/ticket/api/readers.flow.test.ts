@@ -5,7 +5,8 @@ import { measureHealth } from '../../customer/queries/health.ts';
 import { openInbox } from '../../inbound/api/testing/inbox.ts';
 import { sweepProblems } from '../../problem/actions/sweep.ts';
 
-const { world, li, acme, deps } = await openInbox();
+const box = await openInbox();
+const { world, li, acme, deps } = box;
 const { store, clock } = world;
 const lead = world.scopeOf('lead');
 afterAll(() => world.close());
@@ -150,4 +151,72 @@ test('an unknown module has its own row and filter until it is corrected', async
   expect((await report()).names['module/?'].zh).toBe('模块待确认');
   await give(li, first, 'correct', { module: 'inventory' });
   expect([await unknown(), await listed('inventory')]).toEqual([1, [first]]);
+});
+
+const zhao = { name: '赵强', email: 'zhao@bohai.example' };
+const toBohai = { site: 'bohai-tianjin', requester: zhao, messages: [1] };
+
+test('refiling takes the duplicates along, and leaves them in nothing that is filtered by the wrong customer', async () => {
+  const { bohai } = box;
+  const kept = await li.open({ ...minor, title: 'Freight table' });
+  const duplicate = await li.open({ ...minor, title: 'Freight of Tianjin', requester: zhao });
+  const stranger = await li.open({ ...minor, title: 'Freight of Shanghai' });
+  await give(li, stranger, 'merge', { into: duplicate });
+  await give(li, duplicate, 'merge', { into: kept });
+  const { no } = await give(li, kept, 'refile', toBohai);
+  const moved = await read(bohai, `/tickets/${no}/timeline`);
+  expect(moved).toContain('Freight of Tianjin');
+  expect(moved).not.toContain('Freight of Shanghai');
+  expect(await read(li, `/tickets/${no}/timeline`)).toContain('Freight of Shanghai');
+  const manager = await box.person('zhao.min', 'lead');
+  for (const step of [() => {}, () => Promise.all([kept, duplicate, stranger].map(archive))]) {
+    await step();
+    for (const one of [duplicate, stranger]) expect((await acme.get(`/tickets/${one}`)).status).toBe(404);
+    expect(await read(acme, '/tickets', '/search?q=freight')).not.toContain('Freight');
+    expect(
+      await read(li, '/tickets?customer=acme', '/tickets?site=acme-shanghai', '/customers/acme'),
+    ).not.toContain('Freight');
+    const table = await manager.get('/ticket-export/table?customer=acme&state=cancelled');
+    expect([table.status, table.text.includes('Freight')]).toEqual([200, false]);
+    expect(await read(li, '/tickets')).toContain('Freight of Shanghai');
+  }
+});
+
+test.each(['resolved', 'closed'])('a %s ticket is refiled with the time of its answer', async (state) => {
+  const old = await li.open({ ...minor, type: 'question' });
+  const answered = await give(li, old, 'answer', { text: 'Ask Acme' });
+  if (state === 'closed') await give(li, old, 'close', {});
+  const ticket = await give(li, old, 'refile', toBohai);
+  expect(ticket).toMatchObject({
+    state: 'resolved',
+    milestones: { resolvedAt: answered.milestones.resolvedAt },
+  });
+  expect(await read(box.bohai, `/tickets/${ticket.no}/timeline`)).not.toContain('Ask Acme');
+  expect((await acme.get(`/tickets/${old}`)).status).toBe(404);
+});
+
+test('the contact of a site reads its tickets, and those that name them', async () => {
+  const lin = { name: 'Lin', email: 'lin@acme.example' };
+  await box.put('sites', { id: 'acme-wuxi', name: 'Wuxi', customer: 'acme', contacts: [lin] });
+  const [clerk] = await store.identity.clerks.find('north', lin.email);
+  const headers = { authorization: `Bearer ${await store.identity.sessions.openForClerk(clerk, 'test')}` };
+  const get = (path) => world.as(undefined, 'GET', `/v1${path}`, { headers });
+  const open = (more) => li.open({ ...minor, title: 'Scanner', ...more });
+  const own = [
+    await open({ site: 'acme-wuxi' }),
+    await open({ requester: { ...lin, email: 'Lin@acme.example' } }),
+  ];
+  const [copied, other] = [await open(), await open()];
+  await give(li, copied, 'cc', { add: [lin.email] });
+  const listed = async (path) => (await get(path)).json.items.map(({ no }) => no).sort();
+  for (const step of [() => {}, () => Promise.all([...own, copied, other].map(archive))]) {
+    await step();
+    expect(await listed('/tickets')).toEqual([...own, copied]);
+    expect(await listed('/search?q=scanner')).toEqual([...own, copied]);
+    expect([(await get(`/tickets/${copied}`)).status, (await get(`/tickets/${other}`)).status]).toEqual([
+      200, 404,
+    ]);
+  }
+  await box.put('customers', { id: 'acme', name: 'Acme', contacts: [lin] });
+  expect((await get(`/tickets/${other}`)).status).toBe(200);
 });
