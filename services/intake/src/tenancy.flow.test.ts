@@ -530,11 +530,6 @@ let siteContact: Record<string, string>;
 beforeAll(async () => {
   world = await openWorld();
   acme = await seedAcme(world, secretWord);
-  // Otherwise the routes of money would refuse customers' keys before they look at the record.
-  await world.store.identity.vendors.changeSettings(world.scopeOf('lead'), {
-    feeVisibleTo: 'everybody',
-    reason: 'test',
-  });
   const contacts = [{ name: 'Lin', email: 'lin@acme.example' }];
   await world.as('lead', 'PUT', '/v1/registers/sites', {
     body: { rows: [{ id: 'acme-wuxi', name: 'Wuxi', customer: 'acme', contacts }] },

@@ -42,6 +42,11 @@ const upgrade = 'U-7000';
 
 /** The contract is `acme-secret`, the change `c-secret`, the site `acme-only`, the calendar `cn-office`, the person `acme.person`, the provider `acme-idp`, the webhook `acme-hook`. */
 export const seedAcme = async (world: World, word: string): Promise<Acme> => {
+  // Otherwise the routes of money would refuse a customer's key before they look at the record.
+  await world.store.identity.vendors.changeSettings(world.scopeOf('lead'), {
+    feeVisibleTo: 'everybody',
+    reason: 'test',
+  });
   const credits = { clauses: [{ id: 'late', on: {}, amount: { fixed: 20_000 } }] };
   await world.store.contracts.put(world.scopeOf('lead'), aContract('acme', { credits }), {
     reason: 'as agreed',

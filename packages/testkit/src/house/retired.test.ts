@@ -20,6 +20,8 @@ test.each([
   ['const bare = sql.replaceAll(/--[^\\n]*/g, "");', /lexSql/],
   ['const query = useInfiniteQuery(options);', /usePagedList/],
   ["postDynamicForm('/v1/visits', { body });", /FieldOf/],
+  ['await channel.deliver(message);', /notify\(\)/],
+  ['const all = rows.tickets.find({ customer });', /ticket\/readers/],
   ['const stream = rows.jobs.watch([]);', /wakeUps/],
 ])('rejects %s', (source, rule) => {
   expect(rulesBrokenBy('api.ts', source)).toEqual([expect.stringMatching(rule)]);
