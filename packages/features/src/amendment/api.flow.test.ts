@@ -153,7 +153,6 @@ test('the contract of a customer that is still moving in is corrected from its s
 test('a mistyped fee is replaced by its correction, which a signed paper then settles', async () => {
   const own = await openFebruary();
   onTestFinished(own.close);
-  await own.store.identity.vendors.changeSettings(own.scope, { confirmByMail: true, reason: 'test' });
   const withdrawn = new Set();
   const deps = {
     ...own.deps,
@@ -201,7 +200,6 @@ test('the vendor can record a back-dated price as agreed, but cannot take back a
   await own.answeredAfter(90);
   const record = (file) => own.post('contracts?reason=phone&effectiveFrom=2026-02-15&agreed=true', file);
   expect((await record(withFee(130_000))).created).toBe(false);
-  await own.store.identity.vendors.changeSettings(own.scope, { confirmByMail: true, reason: 'test' });
   expect((await record(withFee(130_000, { credits: undefined }))).created).toBe(false);
   expect((await record(withFee(130_000))).created).toBe(true);
   expect((await own.get('contracts/feb/amendments')).items).toMatchObject([

@@ -16,7 +16,6 @@ const [master, consoleUrl] = [Buffer.alloc(32, 7), 'http://localhost'];
 let t: Awaited<ReturnType<typeof openFebruary>>;
 beforeEach(async () => {
   t = await openFebruary(() => ({ master }));
-  await t.store.identity.vendors.changeSettings(t.scope, { confirmByMail: true, reason: 'test' });
   await change('people', 'owen', { locale: 'zh-CN', contacts: { email: 'owen@example.com' } });
   const contacts = ['clerk@example.com', 'OWEN@example.com'].map((email) => ({ name: '联系人', email }));
   await change('customers', 'acme', { name: '宁波甬江模具有限公司', locale: 'zh-CN', contacts });

@@ -1,5 +1,7 @@
 /** The steps from any earlier format to format 11. Each can be repeated. */
 
+import { backfillKeyCreators } from '../key/backfill-creators.ts';
+import { listPlanSecrets } from '../upgrade/list-plan-secrets.ts';
 import type { StoreContext } from '../core/context.ts';
 import { withdrawStaffOnly } from '../credit/withdraw-staff-only.ts';
 import { keepFormerDefaults } from './former-defaults.ts';
@@ -7,4 +9,6 @@ import { keepFormerDefaults } from './former-defaults.ts';
 export const migrateToFormat11 = async (context: StoreContext): Promise<void> => {
   await keepFormerDefaults(context);
   await withdrawStaffOnly(context);
+  await listPlanSecrets(context);
+  await backfillKeyCreators(context);
 };

@@ -1,5 +1,4 @@
-import { openAuthDatabase } from '@perennial/store/identity/auth-database';
-import { afterAll, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeEach, expect, test } from 'vitest';
 import { openMailDesk } from '../testing/mail-desk.ts';
 
 const desk = await openMailDesk();
@@ -33,14 +32,8 @@ beforeEach(async () => {
   await list(contact('a'), contact('b'), contact('c'));
 });
 
-test('contacts and settings as earlier releases stored them stay subscribed, until the vendor changes that', async () => {
-  const { db, close } = openAuthDatabase(world.uri);
-  onTestFinished(close);
-  await db
-    .collection('registers')
-    .updateOne({ _id: 'north/vendor-settings/settings' }, { $unset: { 'row.subscribeContacts': '' } });
-  expect(await mailed(contact('a'))).toEqual(['a', 'b', 'c']);
-  await change({ idleMinutes: 30 });
+test('contacts who have made no choice follow the vendor’s setting', async () => {
+  await change({ subscribeContacts: true });
   expect(await mailed(contact('a'))).toEqual(['a', 'b', 'c']);
   await change({ subscribeContacts: false });
   expect(await mailed(contact('a'))).toEqual(['a']);

@@ -45,19 +45,19 @@ afterAll(async () => {
   rmSync(dir, { recursive: true });
 });
 
-test('only a new vendor hides the fee, and mails only subscribers', async () => {
+test('a vendor hides the fee and mails only subscribers, however it was made', async () => {
   expect((await cli('vendor', 'show')).out).toContain('The requester, CC and subscribers');
   expect((await cli('vendor', 'show')).out).toContain('The customer’s owner only');
   expect(await world.store.identity.vendors.settings('north')).toEqual({
-    feeVisibleTo: 'everybody',
-    confirmByMail: false,
-    optionalReasons: false,
-    shortMenu: false,
-    subscribeContacts: true,
+    feeVisibleTo: 'owner',
+    confirmByMail: true,
+    optionalReasons: true,
+    shortMenu: true,
+    subscribeContacts: false,
     idleMinutes: 15,
     signInCodes: false,
-    portalCodes: false,
-    mailEveryStep: true,
+    portalCodes: true,
+    mailEveryStep: false,
     smallTeam: false,
   });
 });

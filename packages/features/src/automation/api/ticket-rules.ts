@@ -20,7 +20,7 @@ import { ticketRule } from '../records.ts';
 
 const schema = model('TicketRule', {
   no: z.string(),
-  ...ruleBody.shape,
+  ...ruleBody.required({ subject: true, wholeWords: true }).shape,
   conditions: ruleConditions,
   actions: ruleActions,
   active: z.boolean(),

@@ -16,7 +16,7 @@ const list = (customer, contacts = [{ name: '周娜', email }]) =>
 const addPerson = (over = {}) =>
   put('people', { id, name: '周娜', customer: 'acme', contacts: { email }, ...over });
 const allow = (portalCodes) =>
-  store.identity.vendors.changeSettings(seedScope, { portalCodes, feeVisibleTo: 'owner', reason: 'test' });
+  store.identity.vendors.changeSettings(seedScope, { portalCodes, reason: 'test' });
 const send = (to = email) => ask('POST', '/auth/sign-in/code', { body: { email: to } });
 const verify = (body) => ask('POST', '/auth/sign-in/code/verify', { body });
 const me = (cookies) => ask('GET', '/v1/me', { cookies });

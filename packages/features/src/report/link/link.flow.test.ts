@@ -59,6 +59,7 @@ test('a quarterly report opens for those who may see the fee now', async () => {
         statusOf(`${mailed('quarterly-report', record.no, '/reports?contract=x', to)}?format=html`),
       ),
     );
+  await store.identity.vendors.changeSettings(lead, { feeVisibleTo: 'everybody', reason: 'test' });
   expect(await statuses()).toEqual([200, 200]);
   await store.identity.vendors.changeSettings(lead, { feeVisibleTo: 'owner', reason: 'test' });
   expect(await statuses()).toEqual([403, 200]);

@@ -52,6 +52,11 @@ export const openReasons = async () => {
   });
   const lead = as('zhao.min', 'lead');
   await seedFleet(store, lead, clock.now);
+  await store.identity.vendors.changeSettings(lead, {
+    optionalReasons: false,
+    feeVisibleTo: 'everybody',
+    reason: 'test',
+  });
   const guard = { role: 'security-administrator', name: 'guard', expiresAt: clock.now + day } as const;
   const { secret: security } = await store.keys.create(lead, guard);
   await store.contracts.put(
