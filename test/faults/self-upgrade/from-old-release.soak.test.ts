@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { rootOf } from '@perennial/devstack/here';
 import { randomBase } from '@perennial/devstack/ports';
 import type { Ready } from '@perennial/devstack/ready';
+import { openStore } from '@perennial/features/open-store';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { expect, test } from 'vitest';
 import { buildOf } from './builds.ts';
@@ -26,6 +27,13 @@ const releases = [
   {
     format: 9,
     commit: 'ac9769dc0',
+    retainedDays: 30,
+    erp: 'examples/legacy-erp',
+    site: 'examples/scenarios',
+  },
+  {
+    format: 10,
+    commit: '0d1bbbf9a',
     retainedDays: 30,
     erp: 'examples/legacy-erp',
     site: 'examples/scenarios',
@@ -56,6 +64,18 @@ test.for(releases)(
         await stopOld();
         const { ready } = await startIn(rootOf(), dir, portBase, settings);
         expect(await retentionDays(ready)).toBe(30);
+        const store = openStore({ uri: ready.mongodb });
+        expect(
+          await store.identity.vendors.settings('demo-vendor').finally(() => store.close()),
+        ).toMatchObject({
+          feeVisibleTo: 'owner',
+          subscribeContacts: false,
+          mailEveryStep: true,
+          portalCodes: false,
+          confirmByMail: false,
+          shortMenu: false,
+          optionalReasons: false,
+        });
         front.releaseSigners();
         return ready.mongodb;
       },

@@ -348,7 +348,7 @@ test('an update rhythm is no promise with a credit', async () => {
 
 test("a refiled ticket's duplicate and a withdrawn import earn no credit", async () => {
   const { v, first, next } = await three();
-  const other = await v.ticket();
+  const other = await opened(v, 1_004);
   await first.say('cancelled');
   await other.say('cancelled', { record: { refiledAs: 'T-2001', mergedFrom: [first.record.no] } });
   await next.say('cancelled', { event: { actor: withdrawalActor } });

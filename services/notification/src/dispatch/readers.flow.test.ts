@@ -24,18 +24,22 @@ test("a customer's webhook gets what that customer reads", async () => {
   const no = await li.open(minor);
   await li.post(`/tickets/${no}/updates`, { text: 'their own fault', visibility: 'internal' });
   await li.post(`/tickets/${no}/updates`, { text: 'we are at it', visibility: 'public' });
-  await li.post(`/tickets/${no}/triage`, { class: 'data', level: 'P2', levelReason: 'pushy' });
+  await li.post(`/tickets/${no}/triage`, { class: 'data' });
+  await li.post(`/tickets/${no}/hold`, { on: 'customer', reason: 'logs' });
+  await li.post(`/tickets/${no}/resume`, { note: 'pushy' });
   const got = await posted();
   for (const text of ['their own fault', 'we are at it', 'pushy']) expect(got('own')).toContain(text);
   expect(got('acme')).toMatch(/we are at it/);
-  expect(got('acme')).toMatch(/ticket\.releveled/);
+  expect(got('acme')).toMatch(/ticket\.resumed/);
   expect(got('acme')).not.toMatch(/their own fault|pushy/);
 });
 
 test('a queued event is withheld once its ticket is refiled, or its webhook is given to a customer', async () => {
   const [misfiled, kept] = [await li.open({ ...minor, title: 'Salary' }), await li.open(minor)];
   await li.post(`/tickets/${kept}/updates`, { text: 'their own fault', visibility: 'internal' });
-  await li.post(`/tickets/${kept}/triage`, { class: 'data', level: 'P2', levelReason: 'pushy' });
+  await li.post(`/tickets/${kept}/triage`, { class: 'data' });
+  await li.post(`/tickets/${kept}/hold`, { on: 'customer', reason: 'logs' });
+  await li.post(`/tickets/${kept}/resume`, { note: 'pushy' });
   await expandOnce(desk.dispatch);
   await li.post(`/tickets/${misfiled}/refile`, {
     site: 'bohai-tianjin',
