@@ -4,7 +4,7 @@ import { metaFor, ownerOf } from '../attachment/owners.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
 import { registerKey } from '../register/references.ts';
-import { notRefiled } from '../ticket/readers.ts';
+import { staffOnlyTickets } from '../ticket/readers.ts';
 import type { TicketRow } from '../ticket/row.ts';
 import { addImported, importKey } from './add.ts';
 import type { TicketImportRepository } from './port.ts';
@@ -24,10 +24,11 @@ export const ticketImportRepository = (store: StoreContext): TicketImportReposit
 
   const ticketsAfter = async (tenant: string, after: number, count: number): Promise<TicketRow[]> => {
     const found = new Map<number, TicketRow>();
+    const hidden = [...(await staffOnlyTickets(rows, tenant))];
     // In this order, a ticket that is archived between the two reads is still found.
     for (const from of [rows.tickets, rows.archive])
       for (const row of await from
-        .find({ tenant, number: { $gt: after }, ...notRefiled })
+        .find({ tenant, number: { $gt: after }, 'record.no': { $nin: hidden } })
         .sort({ number: 1 })
         .limit(count)
         .toArray())

@@ -84,7 +84,10 @@ export const contextRoutes: Routes = (app, { store, now }) => {
       const { site, openedAt, context } = (await findTicket(store, scope, c.req.param('no'))).record;
       const changes = await siteHistory(store, scope, site, { before: openedAt, limit: listedChanges });
       const iso = isoIn(context.timeZone);
-      const visible = changes.filter(({ at }) => isWithinPeriod(scope, at) && readsAnySite(scope, [site]));
+      const hidden = await store.tickets.staffOnly(scope.tenant);
+      const visible = (readsAnySite(scope, [site]) ? changes : []).filter(
+        ({ no, at }) => isWithinPeriod(scope, at) && !hidden.has(no),
+      );
       return respond({ items: visible.map((change) => ({ ...change, at: iso(change.at) })) });
     },
   });

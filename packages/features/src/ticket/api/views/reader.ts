@@ -19,7 +19,7 @@ export const readerOf = async (
   const acceptances =
     accepted.length > 0 ? [...(await store.tickets.eventsOf(scope, accepted, ['accepted']))] : [];
   return {
-    refiled: customer === undefined ? new Set() : await store.tickets.staffOnly(tenant),
+    hidden: customer === undefined ? new Set() : await store.tickets.staffOnly(tenant),
     acceptedByStaff: new Set(acceptances.filter(([, events]) => isAcceptedByStaff(events)).map(([no]) => no)),
     now: now(),
     calendars: await store.calendars.lookup(tenant, hours),

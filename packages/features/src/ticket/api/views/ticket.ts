@@ -33,8 +33,8 @@ export type Reader = {
 
 export type TicketReader = Omit<Reader, 'iso'> & {
   lastWriterOf: LastWriterOf;
-  /** The numbers of the refiled tickets, if the reader is a customer. */
-  refiled: ReadonlySet<string>;
+  /** The numbers of the tickets that only staff read, if the reader is a customer. */
+  hidden: ReadonlySet<string>;
   acceptedByStaff: ReadonlySet<string>;
 };
 
@@ -101,13 +101,13 @@ const contextView = (
   { context }: TicketRecord,
   staff: boolean,
   iso: (at: number) => string,
-  refiled: ReadonlySet<string>,
+  hidden: ReadonlySet<string>,
 ) => {
   const { routing, automatedChecks, rollbackSteps, lastChange, ...rest } = context;
   return {
     ...rest,
-    openTickets: context.openTickets.filter((no) => !refiled.has(no)),
-    ...(lastChange && !refiled.has(lastChange.no)
+    openTickets: context.openTickets.filter((no) => !hidden.has(no)),
+    ...(lastChange && !hidden.has(lastChange.no)
       ? { lastChange: { ...lastChange, at: iso(lastChange.at) } }
       : {}),
     ...(staff
@@ -127,7 +127,7 @@ export const ticketView = (
     now,
     calendars,
     lastWriterOf,
-    refiled,
+    hidden,
     acceptedByStaff,
     approval,
   }: TicketReader & { approval?: ApprovalRecord },
@@ -188,7 +188,7 @@ export const ticketView = (
     estimate: record.estimate,
     assignee: record.assignee,
     group: record.group,
-    context: contextView(record, staff, iso, refiled),
+    context: contextView(record, staff, iso, hidden),
     sources: {
       site: sourceOf(record, 'site'),
       module: sourceOf(record, 'module'),
