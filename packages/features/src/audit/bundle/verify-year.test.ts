@@ -35,3 +35,26 @@ test('the verifier prices every kind of clause as the product does', () => {
   });
   expect(JSON.parse(priced)).toEqual(cases.map(([clause, breach]) => amountFor(clause, breach, fee)));
 });
+
+test('the verifier accepts what an erasure does to a contract, and nothing else', () => {
+  const [text, name] = [{ commit: 'sha256:0' }, 'erased person 0a1b2c3d'];
+  const contact = { name: text, email: text, phone: text };
+  const cases = [
+    [contact, { name }, true],
+    [{ owner: 'Alice' }, { owner: name }, true],
+    [{ number: 'HT/Alice/7' }, { number: `HT/${name}/7` }, true],
+    [contact, { name: 'Somebody else' }, false],
+    [{ name: text }, { name, email: 'added@example.com' }, false],
+    [{ ...contact, level: 'P1' }, { name }, false],
+    [{ number: 'HT/Alice/7' }, { number: `HT/${name}/8` }, false],
+    [{ to: '2027-02-14' }, { to: name }, false],
+    [{ amount: 7 }, { amount: name }, false],
+    [{ per: 'month' }, { per: 'year' }, false],
+  ];
+  const script =
+    'import json, sys, verify_year; print(json.dumps([verify_year.same_terms(*one[:2]) for one in json.load(sys.stdin)]))';
+  const options = { cwd: import.meta.dirname, input: JSON.stringify(cases), encoding: 'utf8' } as const;
+  expect(JSON.parse(execFileSync('python3', ['-Bc', script], options))).toEqual(
+    cases.map(([, , same]) => same),
+  );
+});

@@ -8,11 +8,14 @@ import functools
 import hashlib
 import json
 import os
+import re
 
 PERIODS_IN_YEAR = {"month": 12, "quarter": 4, "year": 1}
 NOT_OWED = ("void", "reversed", "waived")
 PART = 4096
 MINIMUM_COVERAGE = 0.9
+PSEUDONYM = r"erased person [a-z\d](?:[\w.-]*[a-z\d])?"
+ADDRESSES = {"email", "phone", "wecom"}
 CANNOT_PROVE = (
     "what was never logged, such as a call that nobody entered or an outage that no monitor saw",
     "that payments reached the bank, or that the opening position is right",
@@ -99,10 +102,19 @@ def same_terms(logged, found):
     if isinstance(logged, dict) and set(logged) == {"commit"}:
         return isinstance(found, str)
     if isinstance(logged, dict) and isinstance(found, dict):
-        return logged.keys() == found.keys() and all(same_terms(logged[key], found[key]) for key in logged)
+        # An erased contact has the pseudonym for a name, and no address.
+        erased = ADDRESSES - found.keys() if re.fullmatch(PSEUDONYM, str(found.get("name")), re.ASCII) else set()
+        return logged.keys() - erased == found.keys() and all(same_terms(logged[key], found[key]) for key in found)
     if isinstance(logged, list) and isinstance(found, list):
         return len(logged) == len(found) and all(map(same_terms, logged, found))
+    if isinstance(logged, str) and isinstance(found, str) and not re.match(r"\d{4}-\d\d-\d\d", logged):
+        # A single word or number is logged in clear, and may be a name or a phone number.
+        return bool(re.fullmatch(".+".join(map(re.escape, re.split(PSEUDONYM, found, flags=re.ASCII))), logged))
     return logged == found
+
+
+def shows_erasure(contract):
+    return bool(re.search(PSEUDONYM + r"|\[erased\]", json.dumps(contract)))
 
 
 def time_text(at):
@@ -391,7 +403,8 @@ class Year:
             signed = proof.get("manifest")
             logged = file_hash in signed and digest(signed) in proof["event"] if signed else file_hash in proof["event"]
             if not logged and path.startswith("contract/"):
-                logged = same_terms(json.loads(proof["event"])["changes"][0]["new"], self.load(path))
+                found = self.load(path)
+                logged = shows_erasure(found) and same_terms(json.loads(proof["event"])["changes"][0]["new"], found)
                 self.reworded.append(path)
             return logged and is_sealed(proof)
 

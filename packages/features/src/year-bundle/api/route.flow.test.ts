@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { personRow } from '@perennial/domain/register/schema';
 import { openPrinter } from '@perennial/report-layout/page/printer';
 import { createLogger } from '@perennial/service-kit/logger';
 import { withClient } from '@perennial/store/core/bulk-client';
@@ -347,6 +348,49 @@ test('an auditor needs a grant for the whole year', async () => {
     'remote-sessions',
   ])
     expect([path, (await t.say('aud', 'GET', `/v1/${path}`)).status]).toEqual([path, 200]);
+});
+
+test('a contract whose counterpart was erased verifies with a note, but not one whose counterpart was edited', async () => {
+  const { store, scope } = t;
+  const her = { name: 'Ottilie', email: 'ottilie@acme.example', phone: '13500004444' };
+  const counterparts = [{ module: '*', vendor: { person: 'lei' }, customer: her }];
+  const { file } = await t.get('contracts/feb/source', 'lei');
+  await t.post('contracts?reason=counterpart', { ...file, title: 'Support', counterparts });
+  const edited = (change) =>
+    withClient(t.world.uri, async (client) => {
+      const [contracts, filter] = [client.db().collection('contracts'), { id: 'feb', version: 2 }];
+      const stored = await contracts.findOne(filter);
+      await contracts.updateOne(filter, change);
+      const result = verify(await exported('owen'));
+      await contracts.replaceOne(filter, stored);
+      return result;
+    });
+  const forged = {
+    status: 1,
+    said: expect.stringContaining('contract/v2.json: it is not what the audit log'),
+  };
+  expect(await edited({ $set: { 'contract.counterparts.0.customer.email': 'x@acme.example' } })).toEqual(
+    forged,
+  );
+
+  await store.registers.put(
+    scope,
+    'people',
+    [personRow.parse({ id: 'ov', name: her.name, customer: 'acme', contacts: { email: her.email } })],
+    'known',
+  );
+  const by = (id) => ({
+    ...scope,
+    actor: { id, kind: 'person', role: 'administrator', roles: ['administrator'] },
+  });
+  await store.erasures.ask(by('one'), 'ov', 'written request');
+  await store.erasures.confirm(by('two'), 'ov');
+  for (let job = await store.erasures.pending('north', 'ov'); job; )
+    job = await store.erasures.page(job, 30_000);
+  const dir = await exported('owen');
+  expect(read(dir, 'contract/v2.json')).not.toMatch(/Ottilie|ottilie@|135/);
+  expect(verify(dir)).toEqual({ status: 0, said: expect.stringContaining('note: contract/v2.json') });
+  expect(await edited({ $set: { 'contract.counterparts.0.vendor.person': 'ann' } })).toEqual(forged);
 });
 
 test('a contract whose text was scrubbed still verifies, with a note', async () => {
