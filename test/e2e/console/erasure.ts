@@ -43,8 +43,40 @@ export const erasureJourneys = (its: Its): void => {
     await submit(dialog);
     await page.getByText('0 open, 0 waiting to be erased, 1 erased').waitFor();
     expect((await registers.get(scope, 'customers', 'own'))?.contacts).toEqual([
-      { name: 'erased person gf' },
+      { name: expect.stringMatching(/^erased person [\da-f]{8}$/) },
     ]);
     expect((await registers.get(scope, 'customers', 'peak'))?.name).toBe('苏州高峰医疗器械有限公司');
+  });
+
+  test('a contact without an account is erased from her customer’s page', async () => {
+    const { visits, aside, scope } = its();
+    const { registers } = aside.store;
+    const contacts = [{ name: '钱小雨', email: 'qian@leaving.example' }];
+    await registers.put(
+      scope,
+      'customers',
+      [customerRow.parse({ id: 'leaving', name: 'Leaving', contacts })],
+      undefined,
+    );
+    for (const [role, path, names] of [
+      ['administrator', '/customers/leaving', [['button', 'Erase data of 钱小雨']]],
+      [
+        'security-administrator',
+        '/admin?tab=people',
+        [
+          ['link', '钱小雨'],
+          ['button', 'Confirm erasure'],
+        ],
+      ],
+    ] as const) {
+      await visits.become(role);
+      const page = await visits.open(path);
+      for (const [kind, name] of names) await page.getByRole(kind, { name }).click();
+      await fillIn(page.getByRole('dialog'), { Reason: 'written request' });
+      await submit(page.getByRole('dialog'));
+      await page.waitForURL(/person=p-/);
+    }
+    await visits.desk().page.getByText('Erased', { exact: true }).waitFor();
+    expect(JSON.stringify(await registers.get(scope, 'customers', 'leaving'))).not.toMatch(/钱小雨|qian@/);
   });
 };

@@ -17,6 +17,9 @@ export type Candidate = { kind: ReviewKind; field: string; value: string; excerp
 /** Lists the candidate. Returns the kind of its item if that is ticked. */
 export type Decide = (candidate: Candidate) => ReviewKind | undefined;
 
+/** Between the name and the addresses in a contact's excerpt. */
+export const contactSeparator = ' · ';
+
 const maxExcerpt = 1_000;
 
 /** A short text whole, and of a long one the parts that match. */
@@ -47,7 +50,7 @@ export const withoutTicked = (
       return decide({ kind: 'file', field: key, value: file, excerpt }) ? undefined : value;
     }
     if (isFields(value) && isOnesContact(value, terms)) {
-      const text = contactKeys.flatMap((name) => value[name] ?? []).join(' · ');
+      const text = contactKeys.flatMap((name) => value[name] ?? []).join(contactSeparator);
       return decide({ kind: 'contact', field: key, value: text, excerpt: text })
         ? anonymous(value, pseudonym)
         : value;

@@ -19,6 +19,8 @@ export type Retained = { what: RetainedKind; count?: number; why: { 'zh-CN': str
 export type Erasure = {
   tenant: string;
   person: string;
+  /** Of a contact or a requester, until the erasure is confirmed or cancelled. */
+  name?: string;
   state: ErasureState;
   asked: ErasureStep;
   confirmed?: ErasureStep;
@@ -87,9 +89,16 @@ export type Obstacle = Message & {
   subject: string;
 };
 
-export const pseudonymOf = (person: string): string => `erased person ${person}`;
+/** A pseudonym continues with a code that tells erased people apart, and says nothing about them. */
+export const pseudonymPrefix = 'erased person ';
 
-/** Matches every pseudonym. A full stop after one is not part of its id. */
+/** What releases before store format 11 wrote. A sweep replaces it. */
+export const formerPseudonymOf = (person: string): string => pseudonymPrefix + person;
+
+/** The id under which a ticket's requester is erased, if the customer does not list them. */
+export const requesterId = (ticket: string): string => `requester-${ticket.toLowerCase()}`;
+
+/** Matches every pseudonym. A full stop after one is not part of its code. */
 export const pseudonyms = /erased person [a-z\d](?:[\w.-]*[a-z\d])?/g;
 
 /** In place of a whole text the person wrote. */

@@ -4,6 +4,20 @@ import { escapeRegExp } from '../text/escape-regexp.ts';
 /** As registers and logins held them, now and before. */
 export type Identifiers = { names: string[]; emails: string[]; phones: string[]; handles: string[] };
 
+export const noIdentifiers: Identifiers = { names: [], emails: [], phones: [], handles: [] };
+
+/** Adds email addresses, numbers and handles, each by its form. */
+export const withAddresses = (known: Identifiers, addresses: readonly string[]): Identifiers => {
+  const kindOf = (address: string): keyof Identifiers => {
+    if (address.includes('@')) return 'emails';
+    return /\p{L}/u.test(address) ? 'handles' : 'phones';
+  };
+  const all = (kind: keyof Identifiers): string[] => [
+    ...new Set([...known[kind], ...addresses.filter((one) => one !== '' && kindOf(one) === kind)]),
+  ];
+  return { names: known.names, emails: all('emails'), phones: all('phones'), handles: all('handles') };
+};
+
 export type Terms = {
   /** Whether the text is one of them, or holds one. */
   isIn: (text: string) => boolean;
@@ -45,7 +59,7 @@ const plain = (text: string): string => text.normalize('NFKC').trim().replaceAll
 const oneOf = (patterns: string[]): RegExp | undefined =>
   patterns.length === 0 ? undefined : new RegExp(patterns.join('|'), 'giu');
 
-/** Ignores the pseudonym, whose id may contain the name: `Feng` is in `erased person gao-feng`. */
+/** Ignores the pseudonym, whose words or digits may match a name or a number. */
 export const outside = (pseudonym: string, terms: Terms): Terms => ({
   isOne: terms.isOne,
   isIn: (text) => text.split(pseudonym).some(terms.isIn),

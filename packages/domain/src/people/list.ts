@@ -24,9 +24,12 @@ export type ListedPerson = Contact & {
 export const identityOf = ({ name, email, phone }: Contact): string =>
   JSON.stringify([name, email?.toLowerCase() ?? phone]);
 
+export const contactId = (customer: string, contact: Contact, attempt = 0): string =>
+  `p-${textHash(`${customer}/${attempt}/${identityOf(contact)}`).slice(0, 12)}`;
+
 export const unusedPersonId = ({ customer, people }: PeopleRows, contact: Contact): string => {
   for (let attempt = 0; ; attempt += 1) {
-    const id = `p-${textHash(`${customer.id}/${attempt}/${identityOf(contact)}`).slice(0, 12)}`;
+    const id = contactId(customer.id, contact, attempt);
     if (!people.some((one) => one.id === id)) return id;
   }
 };

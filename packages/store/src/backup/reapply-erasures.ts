@@ -1,12 +1,12 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import { gather } from '../erasure/gather.ts';
+import { begin } from '../erasure/begin.ts';
+import { findPerson } from '../erasure/find-person.ts';
 import { note } from '../erasure/note.ts';
 import { sweepAgain } from '../erasure/review.ts';
 import type { ErasureRow } from '../erasure/row.ts';
 import { firstStep } from '../erasure/steps.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
-import { registerKey } from '../register/references.ts';
 import type { Reapplied, Sides } from './reapply-access.ts';
 
 const reason = 'Reapplied after a restore';
@@ -34,7 +34,7 @@ const copyDecisions = async (
 
 /**
  * Queues again every erasure that was confirmed or reviewed after the backup. `unknown` are
- * persons whom the backup's register does not have, so that nothing says which names to look for.
+ * persons whom the backup does not have, so that nothing says which names to look for.
  */
 export const reapplyErasures = async (
   sides: Sides,
@@ -57,33 +57,35 @@ export const reapplyErasures = async (
       reapplied.push({ tenant, record: `erasure/${person}`, action: 'erasure.reviewed' });
       continue;
     }
-    if (!(await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) }))) {
+    const found = await transact((session) => findPerson({ rows, session, tenant }, person));
+    if (found?.person.id !== person) {
       unknown.push(person);
       continue;
     }
     await copyDecisions(sides, later);
     await transact(async (session) => {
-      const row: ErasureRow = {
+      const asked: ErasureRow = {
         _id,
         tenant,
         person,
         asked: later.asked,
         confirmed: later.confirmed,
-        rev: later.rev + 1,
-        ...(await gather(rows, session, tenant, person)),
-        phase: 'running',
-        state: 'queued',
-        dueAt: now(),
+        rev: later.rev,
+        phase: 'asked',
+        state: 'idle',
+        dueAt: 0,
         attempts: 0,
-        round: 1,
+        round: 0,
         step: firstStep,
         after: '',
         counts: {},
         remaining: [],
         retained: [],
         kept: {},
+        streams: [],
         accounts: [],
       };
+      const row = await begin(restored, session, scope, asked, found);
       await rows.erasures.replaceOne({ _id }, row, { session, upsert: true });
       await syncJob(rows, session, 'erasure', jobOfRow(row), row);
       await note(rows, session, row, scope, {

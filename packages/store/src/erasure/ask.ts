@@ -13,10 +13,10 @@ import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
-import { registerKey } from '../register/references.ts';
 import { refuseOnHold } from '../retention/hold.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
-import { gather } from './gather.ts';
+import { begin } from './begin.ts';
+import { type Found, findPerson } from './find-person.ts';
 import { note } from './note.ts';
 import { obstaclesOf } from './obstacles.ts';
 import type { ErasureRepository } from './port.ts';
@@ -42,19 +42,19 @@ const refuseObstacles = (person: string, obstacles: Obstacle[]): void => {
 
 export const erasureCommands = (
   store: StoreContext,
-): Pick<ErasureRepository, 'ask' | 'confirm' | 'cancel' | 'obstacles'> => {
+): Pick<ErasureRepository, 'person' | 'ask' | 'confirm' | 'cancel' | 'obstacles'> => {
   const { rows, transact, now } = store;
   /** A customer's user is nobody who erases; a person of another vendor is not there. */
-  const refuseUnknown = async (
-    session: Session,
-    { tenant, customer }: Scope,
-    person: string,
-  ): Promise<void> => {
-    const found = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) }, { session });
-    if (!found || customer !== undefined) throw notFound(msg('person.notFound', { person }));
+  const find = async (session: Session, { tenant, customer }: Scope, id: string): Promise<Found> => {
+    const found = customer === undefined && (await findPerson({ rows, session, tenant }, id));
+    if (!found) throw notFound(msg('person.notFound', { person: id }));
+    return found;
   };
-  const waiting = async (session: Session, scope: Scope, person: string): Promise<ErasureRow> => {
-    await refuseUnknown(session, scope, person);
+  const waiting = async (
+    session: Session,
+    scope: Scope,
+    { person: { id: person } }: Found,
+  ): Promise<ErasureRow> => {
     const row = await rows.erasures.findOne({ _id: erasureKey(scope.tenant, person) }, { session });
     if (!row) throw conflict(msg('erasure.notRequested', { person }));
     if (row.phase !== 'asked') throw conflict(msg('erasure.notWaiting', { person, phase: row.phase }));
@@ -70,10 +70,12 @@ export const erasureCommands = (
     return viewOf(row);
   };
   return {
-    ask: (scope, person, reason) =>
+    person: async (scope, id) => (await transact((session) => find(session, scope, id))).person,
+    ask: (scope, id, reason) =>
       transact(async (session) => {
         const { tenant, actor } = scope;
-        await refuseUnknown(session, scope, person);
+        const found = await find(session, scope, id);
+        const person = found.person.id;
         refuseFault(askingFault(actor, person));
         const _id = erasureKey(tenant, person);
         const old = await rows.erasures.findOne({ _id }, { session });
@@ -84,6 +86,7 @@ export const erasureCommands = (
           _id,
           tenant,
           person,
+          ...(!found.isRegistered && { unregistered: found.person }),
           phase: 'asked',
           asked: { by: actor.id, at: now(), reason },
           counts: {},
@@ -102,28 +105,22 @@ export const erasureCommands = (
         };
         return write(session, scope, row, 'asked', reason);
       }),
-    confirm: (scope, person, reason) =>
+    confirm: (scope, id, reason) =>
       transact(async (session) => {
         const { tenant, actor } = scope;
-        const asked = await waiting(session, scope, person);
+        const found = await find(session, scope, id);
+        const asked = await waiting(session, scope, found);
         refuseFault(confirmingFault(actor, asked));
         await refuseOnHold(rows, tenant, session);
+        const { person } = asked;
         refuseObstacles(person, await obstaclesOf({ rows, session, tenant, person }));
-        const row: ErasureRow = {
-          ...asked,
-          ...(await gather(rows, session, tenant, person)),
-          phase: 'running',
-          confirmed: { by: actor.id, at: now(), ...(reason === undefined ? {} : { reason }) },
-          state: 'queued',
-          dueAt: now(),
-          rev: asked.rev + 1,
-          round: 1,
-        };
+        const confirmed = { by: actor.id, at: now(), ...(reason === undefined ? {} : { reason }) };
+        const row = await begin(store, session, scope, { ...asked, confirmed }, found);
         return write(session, scope, row, 'confirmed', reason);
       }),
-    cancel: (scope, person, reason) =>
+    cancel: (scope, id, reason) =>
       transact(async (session) => {
-        const asked = await waiting(session, scope, person);
+        const { unregistered: _, ...asked } = await waiting(session, scope, await find(session, scope, id));
         const cancelled = { by: scope.actor.id, at: now(), reason };
         return write(
           session,

@@ -1,6 +1,7 @@
 /** Finds what erasures by text changed outside the person's customer. They kept no list, but left the pseudonym. */
+
 import { excerptOf } from '@perennial/domain/erasure/review';
-import { type EarlierChange, pseudonymOf } from '@perennial/domain/erasure/rules';
+import type { EarlierChange } from '@perennial/domain/erasure/rules';
 import { isFields } from '@perennial/domain/erasure/scrub';
 import type { StoreContext } from '../core/context.ts';
 import { encodeCursor, pairCursor } from '../core/cursor.ts';
@@ -8,6 +9,7 @@ import { registerKey } from '../register/references.ts';
 import type { ErasureRepository } from './port.ts';
 import { collectionNamed, ownerOf } from './record-name.ts';
 import { isByText } from './row.ts';
+import { pseudonymOf } from './subject.ts';
 import type { Treatments } from './treatments.ts';
 
 /** Rows read per request. */
@@ -17,15 +19,19 @@ const scanRows = 5_000;
 const copies = ['notices', 'deliveries', 'searchArticles'];
 
 /** The texts of a value with their paths, except in the person's own records and in references to their id. */
-function* textsIn(value: unknown, person: string, path: string[] = []): Generator<[string, string]> {
+function* textsIn(
+  value: unknown,
+  person: string,
+  pseudonym: string,
+  path: string[] = [],
+): Generator<[string, string]> {
   if (typeof value === 'string') yield [path.join('.'), value];
   else if (
     Array.isArray(value) ||
-    (isFields(value) &&
-      value.person !== person &&
-      !(value.id === person && value.name === pseudonymOf(person)))
+    (isFields(value) && value.person !== person && !(value.id === person && value.name === pseudonym))
   )
-    for (const [name, inner] of Object.entries(value)) yield* textsIn(inner, person, [...path, name]);
+    for (const [name, inner] of Object.entries(value))
+      yield* textsIn(inner, person, pseudonym, [...path, name]);
 }
 
 export const earlierChanges =
@@ -33,20 +39,15 @@ export const earlierChanges =
   async ({ tenant }, cursor) => {
     const [from, after] = pairCursor(cursor) ?? ['', ''];
     const erasures = await rows.erasures.find({ tenant }).toArray();
-    const keys = erasures.filter(isByText).map(({ person }) => registerKey(tenant, 'people', person));
-    const people = await rows.registers.find({ _id: { $in: keys } }).toArray();
+    const people = await Promise.all(
+      erasures.filter(isByText).map(async (erasure) => {
+        const { person } = erasure;
+        const own = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) });
+        return { person, customer: own?.customer, pseudonym: pseudonymOf(erasure) };
+      }),
+    );
     const items: EarlierChange[] = [];
     if (people.length === 0) return { items };
-    // The pseudonym of `gf2` starts with that of `gf`.
-    const longestFirst = erasures
-      .filter(({ confirmed }) => confirmed)
-      .map(({ person }) => person)
-      .sort((a, b) => b.length - a.length);
-    const names = (text: string, person: string): boolean =>
-      text
-        .split(pseudonymOf(''))
-        .slice(1)
-        .some((rest) => longestFirst.find((id) => rest.startsWith(id)) === person);
     const collections = Object.entries(treatments).flatMap(([name, how]) =>
       'sweep' in how && !copies.includes(name) && name >= String(from) ? [name] : [],
     );
@@ -58,15 +59,15 @@ export const earlierChanges =
         .limit(left);
       for await (const row of found) {
         const owner = ownerOf(name, row);
-        for (const { id: person, customer } of people) {
+        for (const { person, customer, pseudonym } of people) {
           if (customer !== undefined && customer === owner.customer) continue;
-          for (const [field, text] of textsIn(row, person))
-            if (names(text, person))
+          for (const [field, text] of textsIn(row, person, pseudonym))
+            if (text.includes(pseudonym))
               items.push({
                 person,
                 ...owner,
                 field,
-                excerpt: excerptOf(text, (part) => names(part, person)),
+                excerpt: excerptOf(text, (part) => part.includes(pseudonym)),
               });
         }
         left -= 1;

@@ -1,5 +1,7 @@
 /** What is left when everything was swept: open work that names the person, and what stays by law. */
+
 import { type Retained, type RetainedKind, retainedWhy } from '@perennial/domain/erasure/rules';
+import { noIdentifiers } from '@perennial/domain/erasure/terms';
 import { collectionNamed } from './record-name.ts';
 import { countItems } from './review-list.ts';
 import { type ErasureRow, nextRound } from './row.ts';
@@ -26,8 +28,6 @@ const cleanReasons = ({ asked, confirmed }: ErasureRow, { terms, pseudonym }: Wo
   };
   return { asked: clean(asked), ...(confirmed === undefined ? {} : { confirmed: clean(confirmed) }) };
 };
-
-const nothing = { names: [], emails: [], phones: [], handles: [] };
 
 const stillOpen = ({ rows, session, row: { openTickets = [] } }: Work) =>
   rows.tickets.find({ _id: { $in: openTickets } }, { session }).toArray();
@@ -67,10 +67,10 @@ export const end = async (work: Work): Promise<Done> => {
     retained,
     review,
     rev: row.rev + 1,
-    ...(isFinal && { identifiers: nothing, ownAddresses: nothing, streams: [] }),
+    ...(isFinal && { identifiers: noIdentifiers, ownAddresses: noIdentifiers, streams: [], tickets: [] }),
   };
   return remaining.length === 0
-    ? { set: { ...set, phase: 'done', state: 'done', doneAt: now } }
+    ? { set: { ...set, phase: 'done', state: 'done', doneAt: row.doneAt ?? now } }
     : { set: { ...set, phase: 'waiting', step: 'look', dueAt: now + lookEveryMs } };
 };
 

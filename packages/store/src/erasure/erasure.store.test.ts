@@ -151,7 +151,7 @@ test('the id stays under a pseudonym; rota and group go on without; nobody signs
   await take();
   expect(await store.registers.get(adm, 'people', person)).toEqual({
     id: person,
-    name: 'erased person p-7',
+    name: expect.stringMatching(/^erased person [\da-f]{8}$/),
     roles: [],
     groups: [],
     customer: 'acme',
@@ -178,13 +178,14 @@ test('messages of the person are gone as a whole, those of others lose the perso
   await confirmed();
   await finish();
   const { items } = await store.tickets.timeline(adm, 'T-1001', { limit: 10 });
+  const { name } = await store.registers.get(adm, 'people', person);
   expect(items.map(({ data }) => data.text)).toEqual([
     undefined,
     '[erased]',
-    'erased person p-7 (erased person p-7, erased person p-7) asked; call erased person p-7',
+    `${name} (${name}, ${name}) asked; call ${name}`,
   ]);
   const found = await store.tickets.get(adm, 'T-1001');
-  expect(found?.record.requester).toEqual({ name: 'erased person p-7' });
+  expect(found?.record.requester).toEqual({ name });
 });
 
 test('whoever else has the name keeps it', async () => {

@@ -2,6 +2,7 @@
  * Marks the files that came with an erased person's messages. The purge deletes them: finding out whether another record
  * uses the same bytes takes longer than a transaction may.
  */
+import { isActor } from '@perennial/domain/erasure/identity';
 import { memberOf } from '@perennial/domain/input/salvage';
 import type { Rows } from '../core/collections.ts';
 import type { Work } from './work.ts';
@@ -36,7 +37,7 @@ const openingMails = async (
 };
 
 export const markFilesOfEvents = async (page: Rows['events'][], work: Work): Promise<void> => {
-  const own = page.filter(({ event }) => event.actor.id === work.row.person);
+  const own = page.filter(({ event, no }) => isActor(event.actor, no, work));
   const opened = own.filter(({ event }) => event.kind === 'opened' && event.data.channel === 'email');
   const sent = own.flatMap(({ event }) => (event.kind === 'message-received' ? filesOf(event.data) : []));
   const tickets = opened.map(({ no }) => no);

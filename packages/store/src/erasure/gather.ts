@@ -1,17 +1,20 @@
 /** By what a person is known, now and before: gathered while it still stands somewhere. */
 
-import { isOneOf } from '@perennial/domain/erasure/identity';
-import { erasedText, pseudonymOf } from '@perennial/domain/erasure/rules';
-import { type Identifiers, termsOf } from '@perennial/domain/erasure/terms';
+import { isOneOf, isReference } from '@perennial/domain/erasure/identity';
+import { erasedText, requesterId } from '@perennial/domain/erasure/rules';
+import { contactFields, type Fields } from '@perennial/domain/erasure/scrub';
+import { type Identifiers, termsOf, withAddresses } from '@perennial/domain/erasure/terms';
 import { memberOf } from '@perennial/domain/input/salvage';
-import { registers } from '@perennial/domain/register/schema';
+import { listPeople } from '@perennial/domain/people/list';
+import type { Person } from '@perennial/domain/register/schema';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
-import { registerKey } from '../register/references.ts';
+import { type Entry, entriesNamed } from './entries.ts';
+import { peopleRowsOf, type Read } from './find-person.ts';
 import type { ErasureRow } from './row.ts';
 import { textsOfStream } from './values.ts';
 
-type Gathered = Pick<ErasureRow, 'streams' | 'ownAddresses'> & { identifiers: Identifiers };
+type Gathered = Pick<ErasureRow, 'streams' | 'ownAddresses' | 'tickets'> & { identifiers: Identifiers };
 
 const fieldOf: Readonly<Record<string, keyof Identifiers>> = {
   name: 'names',
@@ -21,9 +24,27 @@ const fieldOf: Readonly<Record<string, keyof Identifiers>> = {
 };
 
 const unique = (texts: (string | undefined)[], person: string): string[] =>
-  [
-    ...new Set(texts.filter((text) => text !== undefined && text !== person && text !== pseudonymOf(person))),
-  ] as string[];
+  [...new Set(texts)].filter((text) => text !== undefined).filter((text) => text !== person);
+
+const addressesOf = (contact: Fields): string[] =>
+  [...contactFields, 'address'].map((field) => contact[field]).filter((one) => typeof one === 'string');
+
+/**
+ * Adds the addresses that stand beside the person's name and an address of theirs, such as the mobile number on a ticket.
+ * They may be a colleague's too, so they only put texts on the review list.
+ */
+const withLinked = (known: Identifiers, own: Identifiers, entries: readonly Entry[]): Identifiers => {
+  const terms = termsOf(own);
+  const { linked = [], others = [] } = Object.groupBy(entries, ({ contact }) =>
+    addressesOf(contact).some(terms.isOne) ? 'linked' : 'others',
+  );
+  const found = linked.flatMap(({ contact }) => addressesOf(contact));
+  const knownTerms = termsOf(known);
+  const fresh = found.filter((one) => !knownTerms.isOne(one));
+  return fresh.length === 0
+    ? known
+    : withLinked(withAddresses(known, fresh), withAddresses(own, fresh), others);
+};
 
 /** Leaves out the addresses that another person has, or a contact of another name: a shared mailbox, a switchboard. */
 export const unshared = async (
@@ -57,13 +78,12 @@ export const unshared = async (
 };
 
 export const gather = async (
-  rows: Collections,
-  session: Session,
-  tenant: string,
-  person: string,
+  read: Read,
+  { id: person, name, customer, contacts }: Person,
 ): Promise<Gathered> => {
-  const stored = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) }, { session });
-  const { name, contacts } = registers.people.parse(stored?.row);
+  const { rows, session, tenant } = read;
+  // Alone, because it may be the read that starts the transaction.
+  const before = await textsOfStream(rows, session, tenant, `people/${person}`);
   const [logins, links, training, grants, sessions, passkeys] = await Promise.all([
     rows.logins.find({ tenant, person }, { session }).toArray(),
     rows.links.find({ tenant, person }, { session }).toArray(),
@@ -72,19 +92,31 @@ export const gather = async (
     rows.sessions.find({ tenant, person }, { session }).toArray(),
     rows.passkeys.find({ tenant, person }, { session }).toArray(),
   ]);
-  const before = await textsOfStream(rows, session, tenant, `people/${person}`);
   const earlier = (field: keyof Identifiers): string[] =>
     before.filter(({ key, text }) => fieldOf[key] === field && text !== erasedText).map(({ text }) => text);
   const emails = [contacts.email, ...logins.map((l) => l.email), ...links.map((l) => l.email)];
-  const identifiers = {
-    names: unique([name, ...earlier('names')], person),
-    emails: unique([...emails, ...earlier('emails')], person),
-    phones: unique([contacts.phone, ...earlier('phones')], person),
-    handles: unique([contacts.wecom, ...earlier('handles')], person),
-  };
+  const listed = (customer === undefined ? [] : await peopleRowsOf(read, customer))
+    .flatMap(listPeople)
+    .flatMap(({ id, entries }) => (id === person ? entries : []));
+  const registered = withAddresses(
+    {
+      names: unique([name, ...earlier('names'), ...listed.map((entry) => entry.name)], person),
+      emails: unique([...emails, ...earlier('emails')], person),
+      phones: unique([contacts.phone, ...earlier('phones')], person),
+      handles: unique([contacts.wecom, ...earlier('handles')], person),
+    },
+    listed.flatMap(addressesOf),
+  );
+  const ownAddresses = await unshared(rows, session, { tenant, person }, registered);
+  const entries = await entriesNamed(read, registered.names, customer);
+  const subject = { actorIds: [person], terms: termsOf(registered), ownAddresses: termsOf(ownAddresses) };
+  const tickets = entries.flatMap(({ contact, ticket }) =>
+    ticket && (isReference(contact, subject) || requesterId(ticket) === person) ? [ticket] : [],
+  );
   return {
-    identifiers,
-    ownAddresses: await unshared(rows, session, { tenant, person }, identifiers),
+    identifiers: withLinked(registered, ownAddresses, entries),
+    ownAddresses,
+    tickets: [...new Set(tickets)],
     streams: [
       `people/${person}`,
       `access/${person}`,

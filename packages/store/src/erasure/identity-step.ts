@@ -15,7 +15,8 @@ const endLogins = async ({
   const links = await rows.links.find({ tenant, person }, { session }).toArray();
   for (const { _id } of logins) await rows.logins.deleteOne({ _id }, { session });
   for (const { _id } of links) await rows.links.deleteOne({ _id }, { session });
-  await rows.passkeys.deleteMany({ tenant, person }, { session });
+  if (await rows.passkeys.findOne({ tenant, person }, { session }))
+    await rows.passkeys.deleteMany({ tenant, person }, { session });
   for (const { _id: account } of logins)
     await rows.externalIdentities.deleteMany({ tenant, account }, { session });
   const gone = (type: 'login' | 'link', id: string, rev: number, customer: string | undefined): Entry =>
@@ -120,7 +121,9 @@ export const endIdentity = async (work: Work): Promise<Done> => {
   const { rows, session, row } = work;
   const { tenant, person } = row;
   const { accounts, logins, links } = await endLogins(work);
-  const sessions = await rows.sessions.deleteMany({ tenant, person }, { session });
+  const signedIn = { tenant, person: { $in: [...work.actorIds] } };
+  const sessions = await rows.sessions.countDocuments(signedIn, { session });
+  if (sessions > 0) await rows.sessions.deleteMany(signedIn, { session });
   await rows.challenges.deleteMany({ tenant, person, usedBy: { $exists: false } }, { session });
   const grants = await endGrants(work);
   const keys = await endKeys(work);
@@ -128,7 +131,7 @@ export const endIdentity = async (work: Work): Promise<Done> => {
   const counts = {
     'logins': logins.length,
     'links': links.length,
-    'sessions': sessions.deletedCount,
+    'sessions': sessions,
     'grants-revoked': grants.length,
     'keys-revoked': keys.length,
     'audit-grants-revoked': auditGrants.length,

@@ -23,6 +23,7 @@ const sweepFlush = (
       ...(await subjectOf(rows, session, { ...row, identifiers, ownAddresses })),
       decide: list.decideIn({ record: stream }),
       isOwn: list.isOwn(stream),
+      record: stream,
     };
     // Both sweeps keep the shape of what they are given.
     const { record } = ofTicket.sweep({ record: flush.record }, context) as Pick<TicketFlush, 'record'>;

@@ -81,7 +81,7 @@ export const takePage = (store: StoreContext, steps: Step[]): ErasureRepository[
       }
       const at = now();
       const { identifiers, ownAddresses } = row;
-      const subject = await subjectOf(rows, session, { tenant, person, identifiers, ownAddresses });
+      const subject = await subjectOf(rows, session, { ...row, identifiers, ownAddresses });
       const done = await step.page({ rows, session, values, ids, row, ...subject, now: at });
       const { counts: taken = {}, entries = [], set = {} } = done;
       const moved = { attempts: 0, error: '', dueAt: at + leaseMs, ...set, ...nextOf(steps, step, done) };

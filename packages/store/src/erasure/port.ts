@@ -1,4 +1,5 @@
 /** Erasures of persons: who asked and confirmed, how far each has come, one page at a time. */
+
 import type {
   EarlierChange,
   Erasure,
@@ -6,6 +7,7 @@ import type {
   ReviewItem,
   ReviewState,
 } from '@perennial/domain/erasure/rules';
+import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Page } from '../core/page.ts';
 
@@ -21,6 +23,11 @@ export type ErasureJob = {
 export type Place = { round: number; step: string; after?: string };
 
 export interface ErasureRepository {
+  /**
+   * `id` is a person's, a contact's in their customer's list of people, or the number of a ticket for its requester.
+   * `ask`, `confirm` and `cancel` take the same. @throws DomainError `notFound`
+   */
+  person(scope: Scope, id: string): Promise<Person>;
   /** @throws DomainError `erasure.conflict` where one is under way or done, `erasure.handOver` naming each obstacle. */
   ask(scope: Scope, person: string, reason: string): Promise<Erasure>;
   /**

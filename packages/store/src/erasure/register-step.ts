@@ -29,7 +29,10 @@ const replace = async (work: Work, old: Stored, next: Rewritten, action: string)
 };
 
 /** Nothing but the id, the customer and what time it is there. */
-const pseudonymous = ({ id, customer, locale, timeZone }: Person, name: string): Person => ({
+export const pseudonymous = (
+  { id, customer, locale, timeZone, deactivatedAt }: Person,
+  name: string,
+): Person => ({
   id,
   name,
   roles: [],
@@ -38,6 +41,7 @@ const pseudonymous = ({ id, customer, locale, timeZone }: Person, name: string):
   locale,
   timeZone,
   contacts: {},
+  ...(deactivatedAt && { deactivatedAt }),
 });
 
 const withoutLead = (old: Stored, person: string): Rewritten | undefined => {

@@ -23,7 +23,7 @@ const idOf = (record: string, value: string): string =>
   sha256(record).slice(0, 12) + sha256(`${record} ${value}`).slice(0, 6);
 
 export const loadReviewList = async (
-  { rows, session, row: { tenant, person, round } }: Pick<Work, 'rows' | 'session' | 'row'>,
+  { rows, session, row: { tenant, person, round, isReviewed } }: Pick<Work, 'rows' | 'session' | 'row'>,
   records: string[],
 ): Promise<ReviewList> => {
   const stored = await rows.erasureItems
@@ -39,7 +39,7 @@ export const loadReviewList = async (
         const id = idOf(owner.record, value);
         const known = items.get(id);
         if (known && known.state !== 'open') return known.state === 'kept' ? undefined : known.kind;
-        if (known?.round === round) return undefined;
+        if (isReviewed || known?.round === round) return undefined;
         const item: ErasureItemRow = {
           _id: `${tenant}/${person}/${id}`,
           tenant,

@@ -1,4 +1,5 @@
 /** Customer A's user is called 高峰, which also means "peak". */
+
 import { registers } from '@perennial/domain/register/schema';
 import { openStore } from '@perennial/features/open-store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
@@ -7,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { reapplyErasures } from '../backup/reapply-erasures.ts';
 import { contextOf } from '../core/bulk-client.ts';
 import { openClient } from '../core/client.ts';
+import { pseudonymOf } from './subject.ts';
 import { foundIn, now, scopeOf, tenant } from './testing/person.ts';
 import { tick } from './testing/tick.ts';
 
@@ -113,7 +115,7 @@ test('only the person changes; matches and entries are listed, and only ticked o
   expect([state, retained[0]]).toMatchObject(['done', { what: 'unreviewed', count: 10 }]);
   expect(await others()).toEqual(before);
   expect((await store.registers.get(adm, 'customers', 'a')).contacts).toEqual([
-    { name: 'erased person gf' },
+    { name: expect.stringMatching(/^erased person/) },
     colleague,
   ]);
   const { items } = await store.erasures.items(adm, 'gf', { limit: 99 });
@@ -168,7 +170,7 @@ test('a text that was edited after its tick is not changed, but listed again', a
 test('a sweep that an earlier release began goes on by identity, and its damage is listed until repaired', async () => {
   const { store, rows, put, sweep, confirm, others } = await openWorld();
   await confirm();
-  const damaged = company.replace('高峰', 'erased person gf');
+  const damaged = company.replace('高峰', pseudonymOf(await store.erasures.get(adm, 'gf')));
   await rows.registers.updateOne({ 'row.name': company }, { $set: { 'row.name': damaged } });
   await rows.erasures.updateMany({}, { $set: { step: 'events' }, $unset: { ownAddresses: '' } });
   const before = await others();

@@ -1,8 +1,11 @@
 /** Reads the review list, and records a reviewer's decisions. The next sweep applies them. */
 
+import { contactSeparator } from '@perennial/domain/erasure/review';
 import { askingFault, secondPersonFaults } from '@perennial/domain/erasure/rules';
+import { type Identifiers, noIdentifiers, termsOf, withAddresses } from '@perennial/domain/erasure/terms';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
+import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { pageOf, pairCursor } from '../core/cursor.ts';
 import type { Session } from '../core/transaction.ts';
@@ -14,6 +17,24 @@ import type { ErasureRepository } from './port.ts';
 import { countItems } from './review-list.ts';
 import { type ErasureRow, erasureKey, nextRound, viewOf } from './row.ts';
 
+/** A ticked contact of the person's name is the person, so its addresses are searched for too. */
+const withTickedContacts = async (
+  rows: Collections,
+  session: Session,
+  { tenant, person }: ErasureRow,
+  known: Identifiers,
+): Promise<Identifiers> => {
+  const ticked = await rows.erasureItems
+    .find({ tenant, person, kind: 'contact', state: 'ticked' }, { session })
+    .toArray();
+  const names = termsOf({ ...noIdentifiers, names: known.names });
+  const addresses = ticked.flatMap(({ excerpt = '' }) => {
+    const [name = '', ...rest] = excerpt.split(contactSeparator);
+    return names.isOne(name) ? rest : [];
+  });
+  return withAddresses(known, addresses);
+};
+
 export const sweepAgain = async (
   { rows, now }: StoreContext,
   session: Session,
@@ -24,6 +45,7 @@ export const sweepAgain = async (
     ...old,
     ...nextRound(old),
     review,
+    identifiers: old.identifiers && (await withTickedContacts(rows, session, old, old.identifiers)),
     phase: 'running',
     state: 'queued',
     dueAt: now(),

@@ -1,10 +1,13 @@
 import type { Erasure, ErasureState, RetainedKind, ReviewItem } from '@perennial/domain/erasure/rules';
 import type { Identifiers } from '@perennial/domain/erasure/terms';
+import type { Person } from '@perennial/domain/register/schema';
 import type { ErasureJob, Place } from './port.ts';
 
 /** `{tenant}/{person}`: one per person; asking anew replaces one that was cancelled. */
-export type ErasureRow = Omit<Erasure, 'state'> & {
+export type ErasureRow = Omit<Erasure, 'state' | 'name'> & {
   _id: string;
+  /** A contact or requester as they were at the request, until it is confirmed or cancelled. */
+  unregistered?: Person;
   phase: ErasureState;
   /** Of the queue: `queued` while there is something to carry out. */
   state: 'idle' | 'queued' | 'done';
@@ -19,6 +22,10 @@ export type ErasureRow = Omit<Erasure, 'state'> & {
   identifiers?: Identifiers;
   /** The identifiers' addresses that nobody else has. Absent if a release that erased by text confirmed it. */
   ownAddresses?: Identifiers;
+  /** The numbers of the tickets that the person requested or wrote to. */
+  tickets?: string[];
+  /** The review was complete before this round, which lists nothing. */
+  isReviewed?: true;
   /** Rows met in this round that must change, but cannot yet. */
   blocked?: { collection: string; id: string; record: string }[];
   /** The keys of the swept tickets whose workflows still run; see `open-tickets.ts`. */
@@ -53,6 +60,7 @@ export const viewOf = (row: ErasureRow): Erasure => {
   return {
     tenant,
     person,
+    ...(row.unregistered && { name: row.unregistered.name }),
     state: phase,
     asked,
     ...(confirmed === undefined ? {} : { confirmed }),

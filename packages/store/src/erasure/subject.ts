@@ -1,24 +1,33 @@
 import type { Subject } from '@perennial/domain/erasure/identity';
-import { pseudonymOf } from '@perennial/domain/erasure/rules';
+import { pseudonymPrefix } from '@perennial/domain/erasure/rules';
 import { type Identifiers, outside, termsOf } from '@perennial/domain/erasure/terms';
 import type { Collections } from '../core/collections.ts';
+import { sha256 } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
 import { registerKey } from '../register/references.ts';
+import type { ErasureRow } from './row.ts';
 
-type Erased = { tenant: string; person: string; identifiers: Identifiers; ownAddresses: Identifiers };
+/** The millisecond of the request salts the code, and 32 bits are too few to confirm a guess of both. */
+export const pseudonymOf = ({ person, asked }: Pick<ErasureRow, 'person' | 'asked'>): string =>
+  pseudonymPrefix + sha256(`${asked.at}/${person}`).slice(0, 8);
 
-export const subjectOf = async (
-  rows: Collections,
-  session: Session,
-  { tenant, person, identifiers, ownAddresses }: Erased,
-): Promise<Subject> => {
-  const pseudonym = pseudonymOf(person);
+type Confirmed = ErasureRow & { identifiers: Identifiers; ownAddresses: Identifiers };
+
+export const subjectOf = async (rows: Collections, session: Session, row: Confirmed): Promise<Subject> => {
+  const { tenant, person, identifiers, ownAddresses, tickets } = row;
+  const pseudonym = pseudonymOf(row);
   const own = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) }, { session });
+  const customer = own?.customer;
+  const signInIds = ownAddresses.emails.map(
+    (email) => `contact-${sha256(`${tenant}/${customer}/${email.toLowerCase()}`).slice(0, 12)}`,
+  );
   return {
     person,
-    customer: own?.customer,
+    actorIds: [person, ...signInIds],
+    customer,
     pseudonym,
     terms: outside(pseudonym, termsOf(identifiers, [pseudonym, person])),
     ownAddresses: termsOf(ownAddresses),
+    tickets: new Set(tickets),
   };
 };

@@ -37,7 +37,9 @@ export const planChanges = async (
       if (ticked === 'file') files.push(candidate.value);
       return ticked;
     };
-    const swept = sweep(row, { ...work, decide, isOwn: list.isOwn(owner.record) }) as Swept | undefined;
+    const swept = sweep(row, { ...work, decide, isOwn: list.isOwn(owner.record), record: owner.record }) as
+      | Swept
+      | undefined;
     return swept === row
       ? []
       : [{ row, swept, record: owner.record, blocked: isBlocked?.(row, swept) ?? false }];

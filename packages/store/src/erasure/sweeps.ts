@@ -1,12 +1,25 @@
 /** The ways in which an erasure treats a row. `treatments.ts` assigns one to each collection. */
 
-import { isOneOf, isReference, type Subject, withoutReferences } from '@perennial/domain/erasure/identity';
+import {
+  isActor,
+  isOneOf,
+  isReference,
+  type Subject,
+  withoutReferences,
+} from '@perennial/domain/erasure/identity';
 import { type Decide, withoutTicked } from '@perennial/domain/erasure/review';
-import { erasedText, type RetainedKind } from '@perennial/domain/erasure/rules';
-import { anonymous, holds, scrub } from '@perennial/domain/erasure/scrub';
+import {
+  erasedText,
+  formerPseudonymOf,
+  type RetainedKind,
+  requesterId,
+} from '@perennial/domain/erasure/rules';
+import { anonymous, holds, rewrite, scrub } from '@perennial/domain/erasure/scrub';
 import { memberOf } from '@perennial/domain/input/salvage';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
+import { contactId } from '@perennial/domain/people/list';
 import { fieldValue, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
+import { contactList } from '@perennial/domain/register/contact';
 import { registers } from '@perennial/domain/register/schema';
 import { withoutCode } from '@perennial/messages/message';
 import type { Rows } from '../core/collections.ts';
@@ -14,8 +27,8 @@ import type { RecordRow } from '../record/row.ts';
 import { markFilesOfMessages } from './files.ts';
 import type { Work } from './work.ts';
 
-/** `isOwn`: the row belongs to a ticket that the person requested. */
-type Context = Subject & { decide: Decide; isOwn: boolean };
+/** `isOwn`: the row belongs to a ticket that the person requested. `record` is such as `ticket/T-1001`. */
+type Context = Subject & { decide: Decide; isOwn: boolean; record: string };
 
 export type Sweep<Row> = {
   /** Returns the same row if nothing changes, or undefined to remove it. */
@@ -59,14 +72,17 @@ export const ownIf = (...path: string[]): Sweep<object> => ({
 export const ofTicket: Sweep<Pick<Rows['archive'], 'record'>> = {
   sweep: (row, context) => {
     const { person, pseudonym, terms, ownAddresses } = context;
-    const { requester, openedBy, customer } = row.record;
+    const { no, requester, openedBy, customer } = row.record;
     const [hasName, hasOwnEmail] = [terms.isOne(requester.name), isOneOf(ownAddresses, requester.email)];
     const isOwnCustomer = customer === context.customer;
     // Staff open tickets for other people, even for a namesake.
-    const isSelfService = openedBy === person && isOwnCustomer;
-    const isRequester = isReference(requester, context) || (isSelfService && (hasName || hasOwnEmail));
-    const mayBeRequester =
-      isSelfService || hasOwnEmail || requester.name === pseudonym || (hasName && isOwnCustomer);
+    const isSelfService = context.actorIds.some((id) => id === openedBy) && isOwnCustomer;
+    const isRequester =
+      isReference(requester, context) ||
+      (isSelfService && (hasName || hasOwnEmail)) ||
+      (hasName && requesterId(no) === person);
+    const isErased = [pseudonym, formerPseudonymOf(person)].includes(requester.name);
+    const mayBeRequester = isSelfService || hasOwnEmail || isErased || (hasName && isOwnCustomer);
     const rest = isRequester
       ? { ...row, record: { ...row.record, requester: anonymous(requester, pseudonym) } }
       : row;
@@ -77,20 +93,32 @@ export const ofTicket: Sweep<Pick<Rows['archive'], 'record'>> = {
 type Event = Rows['events']['event'];
 
 /** The person's message loses its whole text. Its files are left to the review. */
-const withoutAuthor = (event: Event): Event => {
-  const { name, ...actor } = event.actor;
+const withoutAuthor = (event: Event, { actorIds, pseudonym }: Subject): Event => {
+  const { name, ...rest } = event.actor;
+  // Without an id, only the pseudonym tells the next round whose event it is.
+  const actor: Event['actor'] = actorIds.includes(rest.id) ? rest : { ...rest, name: pseudonym };
   const wrote = event.kind === 'message-received' && event.data.text !== erasedText;
-  if (name === undefined && !wrote) return event;
+  if (name === actor.name && !wrote) return event;
   const { original: _, ...data } = event.data;
   return { ...event, actor, ...(wrote ? { data: { ...data, text: erasedText } } : {}) };
 };
 
 export const ofEvent: Sweep<{ event: Event }> = {
   sweep: (row, context) => {
-    if (row.event.actor.id !== context.person) return clean(row, context);
-    const event = withoutAuthor(row.event);
+    if (!isActor(row.event.actor, context.record.replace('ticket/', ''), context)) return clean(row, context);
+    const event = withoutAuthor(row.event, context);
     const isOwn = context.isOwn || event.kind === 'message-received';
     return clean(event === row.event ? row : { ...row, event }, { ...context, isOwn });
+  },
+};
+
+/** A queued notice also holds the other events of the same action. */
+export const ofNotice: Sweep<Rows['notices']> = {
+  sweep: (row, context) => {
+    const action = row.action?.map((event) => memberOf(ofEvent.sweep({ event }, context), 'event') as Event);
+    const isChanged = action?.some((event, i) => event !== row.action?.[i]);
+    const next = isChanged ? { ...row, action } : row;
+    return ofEvent.sweep(next, context);
   },
 };
 
@@ -118,11 +146,12 @@ export const ofDelivery: Sweep<Rows['deliveries']> = {
 };
 
 /** An id decides. Without one, an address of the person's own does. */
-const isTheirs = ({ person, ownAddresses }: Subject, id: unknown, ...addresses: unknown[]): boolean =>
-  id === undefined ? addresses.some((one) => isOneOf(ownAddresses, one)) : id === person;
+const isTheirs = ({ actorIds, ownAddresses }: Subject, id: unknown, ...addresses: unknown[]): boolean =>
+  id === undefined ? addresses.some((one) => isOneOf(ownAddresses, one)) : actorIds.some((one) => one === id);
 
 const isSentBy = ({ message: { from, sender } }: Rows['inbound'], subject: Subject): boolean =>
-  isTheirs(subject, sender?.person ?? from.identity?.person, from.address);
+  isTheirs(subject, sender?.person ?? from.identity?.person, from.address) ||
+  (sender !== undefined && isReference(sender, subject));
 
 /** The person's own messages keep only what recognises a repeat. */
 export const ofInbound: Sweep<Rows['inbound']> = {
@@ -171,13 +200,22 @@ export const ofAgentTask: Sweep<Rows['agentTasks']> = {
 };
 
 export const ofSearchMiss: Sweep<Rows['searchMisses']> = {
-  sweep: (row, context) => (row.by === context.person ? undefined : wholeRows.sweep(row, context)),
+  sweep: (row, context) => (context.actorIds.includes(row.by) ? undefined : wholeRows.sweep(row, context)),
 };
+
+/** A contact's id is made from their entry, which so is theirs even without an address of their own. */
+const withoutOwnEntry = (row: Rows['registers'], { person, customer, pseudonym }: Context): unknown =>
+  customer === undefined || row.customer !== customer
+    ? row
+    : rewrite(row, (value, key) => {
+        const entry = key === 'contacts' ? contactList.element.safeParse(value).data : undefined;
+        return entry && contactId(customer, entry) === person ? anonymous(entry, pseudonym) : value;
+      });
 
 /** Other people's rows are never touched. A row that its register would refuse must be edited by hand. */
 export const ofRegister: Sweep<Rows['registers']> = {
   sweep: (row, context) => {
-    const swept = row.register === 'people' ? row : clean(row, context);
+    const swept = row.register === 'people' ? row : clean(withoutOwnEntry(row, context), context);
     return swept === row ? row : { ...row, row: memberOf(swept, 'row'), rev: row.rev + 1 };
   },
   isBlocked: ({ register }, swept) =>

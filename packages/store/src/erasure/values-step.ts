@@ -38,11 +38,25 @@ const contactValues = (
   return verdicts;
 };
 
+/** The person's messages on these events' tickets, as `stream/seq`. The trail has no name for a contact, but the timeline has. */
+const messagesUnderPseudonym = async (
+  { rows, session, row, tickets, pseudonym }: Work,
+  events: Rows['audit'][],
+): Promise<Set<string>> => {
+  const numbers = events.map(({ event }) => event.record.id).filter((id) => tickets.has(id));
+  const found = await rows.events
+    .find({ 'tenant': row.tenant, 'no': { $in: numbers }, 'event.actor.name': pseudonym }, { session })
+    .toArray();
+  return new Set(found.map(({ no, seq }) => `ticket/${no}/${seq}`));
+};
+
 /** The commitments of one event whose values are erased. */
-const erasedIn = (row: Rows['audit'], work: Work, list: ReviewList): string[] => {
+const erasedIn = (row: Rows['audit'], work: Work, list: ReviewList, own: ReadonlySet<string>): string[] => {
   const { stream, customer, event, personal = [] } = row;
   const { person, terms, ownAddresses } = work;
-  const isMessage = event.action === 'ticket.message-received' && event.actor.id === person;
+  const isMessage =
+    event.action === 'ticket.message-received' &&
+    (work.actorIds.includes(event.actor.id) || own.has(`${stream}/${event.seq}`));
   if (isMessage || work.row.streams.includes(stream)) return personal.map(({ commit }) => commit);
   // Another person of the same name keeps it.
   if (stream.startsWith('people/')) return [];
@@ -75,8 +89,9 @@ export const eraseValues = async (work: Work): Promise<Done> => {
     work,
     events.map(({ stream }) => stream),
   );
+  const own = await messagesUnderPseudonym(work, events);
   const doomed = events.flatMap((one) =>
-    erasedIn(one, work, list).map((commit) => ({ event: one._id, commit })),
+    erasedIn(one, work, list, own).map((commit) => ({ event: one._id, commit })),
   );
   await list.save();
   const erased = await values.erase(session, scope, doomed);

@@ -39,6 +39,7 @@ const erasureSheet = (erasure: ErasurePreview): string => {
   return grid(
     [heading('person'), erasure.person],
     [
+      ...rows('name', erasure.name),
       ...rows(
         'state',
         review?.open && state !== 'running' ? e('state.review', review) : t(`identity.erasure.${state}`),

@@ -6,7 +6,6 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { listDuties } from '../../handover/actions/duties.ts';
-import { findPerson } from './find.ts';
 import { erasurePreviewSchema, erasureSchema } from './responses.ts';
 
 const body = z.strictObject({ reason: reasonText });
@@ -41,11 +40,13 @@ export const eraseRoutes: Routes = (app, { store }) => {
     response: erasurePreviewSchema,
     handle: async (c, { respond }) => {
       const { scope } = c.var;
-      const { id } = await findPerson(store, scope, c.req.param('id'));
+      const { id, name } = await erasures.person(scope, c.req.param('id'));
       const erasure = await erasures.get(scope, id);
       const isPlan = erasure === undefined || erasure.state === 'asked' || erasure.state === 'cancelled';
       return respond(
-        isPlan ? planned(id, erasure, await listDuties(store, scope, id, c.var.receivedAt)) : viewOf(erasure),
+        isPlan
+          ? { ...planned(id, erasure, await listDuties(store, scope, id, c.var.receivedAt)), name }
+          : viewOf(erasure),
       );
     },
   });
@@ -54,7 +55,8 @@ export const eraseRoutes: Routes = (app, { store }) => {
     path: '/v1/people/:id/erase',
     permission: 'person.erase',
     summary: 'Request the erasure of a person',
-    description: 'Nothing is erased until a second person confirms.',
+    description:
+      'The id is a person’s, a contact’s from `/v1/customers/{id}/people`, or a ticket’s number for its requester. Nothing is erased until a second person confirms.',
     tag,
     body,
     reason: 'always',
@@ -65,7 +67,7 @@ export const eraseRoutes: Routes = (app, { store }) => {
     response: erasureSchema,
     handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
-      const { id } = await findPerson(store, scope, c.req.param('id'));
+      const { id } = await erasures.person(scope, c.req.param('id'));
       const { reason } = await readBody();
       return respond(viewOf(await erasures.ask(scope, id, reason)), 201);
     },
@@ -83,7 +85,7 @@ export const eraseRoutes: Routes = (app, { store }) => {
     response: erasureSchema,
     handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
-      const { id } = await findPerson(store, scope, c.req.param('id'));
+      const { id } = await erasures.person(scope, c.req.param('id'));
       const { reason } = await readBody();
       return respond(viewOf(await erasures.confirm(scope, id, reason)), 202);
     },
@@ -99,7 +101,7 @@ export const eraseRoutes: Routes = (app, { store }) => {
     response: erasureSchema,
     handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
-      const { id } = await findPerson(store, scope, c.req.param('id'));
+      const { id } = await erasures.person(scope, c.req.param('id'));
       const { reason } = await readBody();
       return respond(viewOf(await erasures.cancel(scope, id, reason)));
     },

@@ -8,7 +8,6 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { viewOf } from './erase.ts';
-import { findPerson } from './find.ts';
 import { earlierChangeSchema, erasureSchema, reviewItemSchema } from './responses.ts';
 
 const maxItems = 1_000;
@@ -32,7 +31,7 @@ export const erasureReviewRoutes: Routes = (app, { store }) => {
     }),
     response: page(reviewItemSchema),
     handle: async (c, { readQuery, respond }) => {
-      const { id } = await findPerson(store, c.var.scope, c.req.param('id'));
+      const { id } = await erasures.person(c.var.scope, c.req.param('id'));
       return respond(await erasures.items(c.var.scope, id, readQuery()));
     },
   });
@@ -47,7 +46,7 @@ export const erasureReviewRoutes: Routes = (app, { store }) => {
     statuses: { 202: 'The decisions are being applied' },
     response: erasureSchema,
     handle: async (c, { readBody, respond }) => {
-      const { id } = await findPerson(store, c.var.scope, c.req.param('id'));
+      const { id } = await erasures.person(c.var.scope, c.req.param('id'));
       const body = await readBody();
       if (body.erase.length + body.keep.length === 0)
         throw invalidField('/erase', 'required', msg('erasure.noDecision'));

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { verifierText } from '@perennial/domain/audit/note';
+import { customerRow } from '@perennial/domain/register/schema';
 import type { Role } from '@perennial/domain/scope/rules';
 import { createLogger } from '@perennial/service-kit/logger';
 import { freshName } from '@perennial/testkit/stack/fresh';
@@ -271,4 +272,19 @@ test('a key does not ask, whoever it names; without a reason nothing is asked', 
   expect(await post(id, '', adm, {})).toMatchObject({ status: 422, json: { errors: [{ path: '/reason' }] } });
   expect(await post('nobody', '', adm)).toMatchObject({ status: 404 });
   expect((await read(id)).json.state).toBe('none');
+});
+
+test('a contact is erased by the id in her customer’s list, which the status names until then', async () => {
+  const contacts = [{ name: 'Ottilie Vogt', email: 'ottilie@vogt.example', phone: '13500004444' }];
+  await world.store.registers.put(
+    seedScope,
+    'customers',
+    [customerRow.parse({ id: 'vogt', name: 'V', contacts })],
+    undefined,
+  );
+  const [{ id }] = (await world.ask('GET', '/v1/customers/vogt/people', { token: adm })).json.items;
+  expect((await read(id)).json).toMatchObject({ state: 'none', name: 'Ottilie Vogt' });
+  expect([(await post(id, '', adm)).status, (await post(id, '/confirm', sec)).status]).toEqual([201, 202]);
+  while ((await read(id)).json.state === 'running') await eraseOnce();
+  expect(await found(Object.values(contacts[0]))).toEqual([]);
 });

@@ -3,6 +3,11 @@ export const erasure = {
   'about':
     'Erases the person’s account, messages and contact details. Texts that only match their name, custom fields and files are listed for review. A second administrator must confirm.',
   'request': 'Request erasure',
+  'requestShort': 'Erase data',
+  'requestOne': 'Erase data of {name}',
+  'requester': 'Erase a requester',
+  'requester.ticket': 'Ticket number',
+  'requester.hint': 'Any ticket that they requested, such as T-1001',
   'confirm': 'Confirm erasure',
   'cancel': 'Cancel request',
   'final': 'This cannot be undone, and no copy is kept.',

@@ -32,7 +32,8 @@ export const identity = {
   'user reset': 'reset a password or a second factor',
   'user reset --what': 'what to reset',
   'user reset --account': 'account ID, if the person has several',
-  'user erase': "erase a person's data: one administrator requests it and another confirms with --confirm",
+  'user erase':
+    "erase a person, a contact or a ticket's requester: one administrator requests it and another confirms",
   'user erase --confirm': 'confirm as the second administrator; this cannot be undone',
   'user erase --cancel': 'cancel a request that is not yet confirmed',
   'user erase --status': 'show the progress and the data that is retained',

@@ -33,7 +33,7 @@ export const identity = {
   'user reset': '重置密码或双重验证',
   'user reset --what': '要重置的项目',
   'user reset --account': '账号 ID（该人员有多个账号时填写）',
-  'user erase': '删除个人信息：一位管理员申请，另一位用 --confirm 确认',
+  'user erase': '删除人员、联系人或工单报单人的个人信息：一位管理员申请，另一位用 --confirm 确认',
   'user erase --confirm': '以第二位管理员的身份确认；此操作不可撤销',
   'user erase --cancel': '撤回尚未确认的申请',
   'user erase --status': '查看进度和保留的数据',

@@ -17,7 +17,7 @@ import type { FieldOf, NamedField } from '../../parts/form/fields.ts';
 import { Note } from '../../parts/note.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
-import { AddPerson } from '../people/index.ts';
+import { AddPerson, RequestErasure } from '../people/index.ts';
 
 const quiet = { size: 'compact-xs', variant: 'subtle', mih: 24 };
 const [optional, half] = [true, true] as const;
@@ -86,6 +86,7 @@ const Actions = ({ customer, person }: RowProps) => {
           })
         }
       />
+      {can('person.erase') ? <RequestErasure contact={person} /> : null}
       {!person.isUser || can('person.manage') ? (
         <DialogButton
           {...dialog('remove')}

@@ -31,15 +31,28 @@ export const PersonPage = ({ id }: { id: string }) => {
   const groups = useQuery({ ...rowsQuery('groups'), enabled }).data?.items ?? [];
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
+  const back = (
+    <BackLink to="/admin" search={{ tab: 'people' }}>
+      {t('adminTab.people')}
+    </BackLink>
+  );
   const person = data.items.find((one) => one.id === id);
-  if (!person) return <Failed error={new ApiError(404, undefined)} />;
+  // A contact or a requester is not in the list until their erasure is confirmed.
+  if (!person)
+    return me.can('person.erase') ? (
+      <Stack>
+        {back}
+        <PageTitle own title={id} />
+        <Erasure key={id} person={{ id }} />
+      </Stack>
+    ) : (
+      <Failed error={new ApiError(404, undefined)} />
+    );
   const { name, email, customer, status } = person;
   const own = groups.filter(({ lead, members }) => lead === id || members.includes(id));
   return (
     <Stack>
-      <BackLink to="/admin" search={{ tab: 'people' }}>
-        {t('adminTab.people')}
-      </BackLink>
+      {back}
       <PageTitle
         own
         title={name}

@@ -1,4 +1,5 @@
 /** The list of people. */
+
 import { Group, NativeSelect, Stack, Text } from '@mantine/core';
 import type { PersonOverview } from '@perennial/client/client';
 import { listText } from '@perennial/messages/format/name';
@@ -11,6 +12,7 @@ import { TextLink } from '../../parts/links.tsx';
 import { Transfer, useRegisterContext } from '../register/index.ts';
 import { AddPerson } from './add.tsx';
 import { ErasureOverview } from './erasure/overview.tsx';
+import { RequestErasure } from './erasure/request.tsx';
 import { peopleQuery } from './queries.ts';
 import { StatusBadge } from './status.tsx';
 
@@ -60,6 +62,7 @@ const PeopleTable = () => {
       }
       actions={
         <Group gap="xs">
+          {can('person.erase') ? <RequestErasure /> : null}
           {can('register.read') ? <Transfer register="people" /> : null}
           {can('register.write') ? (
             <>

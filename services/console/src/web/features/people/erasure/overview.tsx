@@ -76,9 +76,9 @@ export const ErasureOverview = () => {
             columns={[
               [
                 e('person'),
-                ({ person }) => (
+                ({ person, name }) => (
                   <TextLink to="/admin" search={{ tab: 'people', person }} size="sm">
-                    {nameOf('people', person)}
+                    {name ?? nameOf('people', person)}
                   </TextLink>
                 ),
               ],

@@ -13,7 +13,13 @@ import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { Section } from '../../../parts/section.tsx';
 import { RecordLink } from './record-link.tsx';
 
-export const ReviewList = ({ person, open }: { person: PersonOverview; open: number }) => {
+export const ReviewList = ({
+  person,
+  open,
+}: {
+  person: Pick<PersonOverview, 'id' | 'customer'>;
+  open: number;
+}) => {
   const [t, e, nameOf] = [useT(), useMessages(erasureMessages), useNameOf()];
   const params = { id: person.id };
   const query = useQuery({

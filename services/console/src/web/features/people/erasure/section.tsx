@@ -23,7 +23,7 @@ export const ErasureState = ({ state, review }: ErasurePreview) => {
 
 const paths = { request: '', confirm: '/confirm', cancel: '/cancel' } as const;
 
-export const Erasure = ({ person }: { person: PersonOverview }) => {
+export const Erasure = ({ person }: { person: Pick<PersonOverview, 'id' | 'customer'> }) => {
   const [t, e, locale] = [useT(), useMessages(erasureMessages), useLocale()];
   const [me, nameOf, client] = [useMe(), useNameOf(), useQueryClient()];
   const params = { id: person.id };
@@ -65,6 +65,7 @@ export const Erasure = ({ person }: { person: PersonOverview }) => {
       >
         <Facts
           rows={[
+            [e('person'), data.name],
             [t('common.state'), <ErasureState key="state" {...data} />],
             [e('requestedBy'), decision(asked)],
             [e('confirmedBy'), decision(confirmed)],

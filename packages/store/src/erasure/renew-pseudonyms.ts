@@ -1,0 +1,38 @@
+import { formerPseudonymOf } from '@perennial/domain/erasure/rules';
+import { noIdentifiers } from '@perennial/domain/erasure/terms';
+import type { StoreContext } from '../core/context.ts';
+import { jobOfRow } from '../job/row.ts';
+import { syncJob } from '../job/write.ts';
+import { registerKey } from '../register/references.ts';
+import { type ErasureRow, isByText, nextRound } from './row.ts';
+
+/** Before format 11 a pseudonym contained the person's id, which is often their name. Another sweep replaces it. */
+export const renewPseudonyms = async ({ rows, transact, now }: StoreContext): Promise<void> => {
+  for (const _id of await rows.erasures.distinct('_id', { confirmed: { $exists: true } }))
+    await transact(async (session) => {
+      const old = await rows.erasures.findOne({ _id }, { session });
+      if (!old) return;
+      const named = {
+        '_id': registerKey(old.tenant, 'people', old.person),
+        'row.name': formerPseudonymOf(old.person),
+      };
+      if (!(await rows.registers.findOne(named, { session }))) return;
+      const isReviewed = old.phase === 'done' && !old.review?.open;
+      const row: ErasureRow = {
+        ...old,
+        ...nextRound(old),
+        ...(isReviewed && {
+          isReviewed,
+          byText: isByText(old) || undefined,
+          identifiers: noIdentifiers,
+          ownAddresses: noIdentifiers,
+        }),
+        phase: 'running',
+        state: 'queued',
+        step: 'register',
+        dueAt: now(),
+      };
+      await rows.erasures.replaceOne({ _id }, row, { session, ignoreUndefined: true });
+      await syncJob(rows, session, 'erasure', jobOfRow(row), row);
+    });
+};
