@@ -230,6 +230,8 @@ test('an erasure that format 6 left among the record types skips none of them', 
     .db()
     .collection('storeInfo')
     .updateMany({}, { $set: { format: 6 } });
+  // The seeded row is no rule, and the set-up would migrate it as one.
+  await client.db().collection('ticketRules').deleteMany({});
   await store.ensureIndexes();
   clock.now += leaseMs + 1;
   await finish();
