@@ -1,14 +1,26 @@
-/** One short run of the simulator. `npm run simulate` makes long ones. */
-import { playSeed } from '@perennial/test-simulator/play';
+/** Replays a stored day and the known leaks, so that every run takes the same steps. `npm run simulate` draws new ones. */
+import { globSync } from 'node:fs';
+import { join } from 'node:path';
+import { roundOfChecks } from '@perennial/test-simulator/checks/round';
+import { replay } from '@perennial/test-simulator/play';
+import { readSteps } from '@perennial/test-simulator/steps';
 import { openWorld } from '@perennial/test-simulator/world/open';
 import { expect, onTestFinished, test } from 'vitest';
 
-test('the checkers find nothing in the first steps of a fixed seed', { timeout: 600_000 }, async () => {
-  const [faults, steps] = [[], []];
-  const { world, stack } = await openWorld((fault) => faults.push(fault));
-  onTestFinished(() => stack.stop());
-  const onStep = (step) => steps.push(step);
-  await playSeed(world, { seed: 1, steps: 100, isOver: () => false, onStep, onReply: () => {} });
-  expect(faults, `The steps were ${JSON.stringify(steps)}`).toEqual([]);
-  expect([...world.outcomes.values()].filter((counts) => counts.has('ok')).length).toBeGreaterThan(20);
+const folder = join(import.meta.dirname, '../simulator');
+const lists = ['day.json', ...globSync('cases/leaks/*.json', { cwd: folder }).sort()];
+
+test('the checkers find nothing after a stored day', { timeout: 600_000 }, async () => {
+  const faults = [];
+  const { world, close } = await openWorld((fault) => faults.push(fault));
+  onTestFinished(close);
+  for (const list of lists) {
+    const steps = readSteps(join(folder, list));
+    expect(await replay(world, steps), list).toEqual(steps.map(({ status }) => status));
+  }
+  await roundOfChecks(world)();
+  expect(faults).toEqual([]);
+  // A reader who got nothing would find nothing.
+  expect(world.webhookCalls.length).toBeGreaterThan(0);
+  expect(world.vendors[0].people.filter(({ sites, token }) => sites && token)).toHaveLength(1);
 });

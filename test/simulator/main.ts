@@ -18,7 +18,7 @@ const { values } = parseArgs({
     'seed': { type: 'string', default: '1' },
     'steps': { type: 'string', default: '500' },
     'keep-going': { type: 'boolean', default: false },
-    'replay': { type: 'string' },
+    'replay': { type: 'string', multiple: true },
     'shorten': { type: 'string' },
   },
 });
@@ -55,13 +55,13 @@ const simulate = async (seed: number, count: number): Promise<Fault[]> => {
     appendFileSync(log, `${steps.length} ${reply?.status} ${JSON.stringify(step)} ${refusal}\n`);
   };
   const isOver = (): boolean => faults.length > 0 && !values['keep-going'];
-  const { world, stack } = await openWorld(report);
+  const { world, close } = await openWorld(report);
   try {
     await playSeed(world, { seed, steps: count, isOver, onStep: (step) => steps.push(step), onReply });
   } finally {
     writeSteps(join(folder, 'steps.json'), steps);
-    saveLogs(stack.dir, folder);
-    await stack.stop();
+    saveLogs(world.dir, folder);
+    await close();
   }
   sayCoverage(world);
   say(
@@ -70,14 +70,19 @@ const simulate = async (seed: number, count: number): Promise<Fault[]> => {
   return faults;
 };
 
-const faultsOf = async (steps: readonly Step[]): Promise<Fault[]> => {
+const faultsOf = async (...lists: (readonly Step[])[]): Promise<Fault[]> => {
   const faults: Fault[] = [];
-  const { world, stack } = await openWorld((fault) => faults.push(fault));
+  const { world, close } = await openWorld((fault) => faults.push(fault));
   try {
-    await replay(world, steps);
+    for (const steps of lists) {
+      const statuses = await replay(world, steps);
+      for (const [i, step] of steps.entries())
+        if ('status' in step && step.status !== statuses[i])
+          say(`Got ${statuses[i]}: ${JSON.stringify(step)}`);
+    }
     await roundOfChecks(world)();
   } finally {
-    await stack.stop();
+    await close();
   }
   return faults;
 };
@@ -101,11 +106,13 @@ const shortenFile = async (file: string): Promise<Fault[]> => {
 };
 
 const run = async (): Promise<Fault[]> => {
-  const file = values.replay ?? values.shorten;
+  const { replay: files = [], shorten: file } = values;
   const wholeNumber = z.coerce.number().int().min(0);
-  if (!file) return simulate(wholeNumber.parse(values.seed), wholeNumber.parse(values.steps));
-  const faults = values.replay ? await faultsOf(readSteps(file)) : await shortenFile(file);
-  say(faults.map(describe).join('\n') || 'No fault');
+  if (!file && files.length === 0)
+    return simulate(wholeNumber.parse(values.seed), wholeNumber.parse(values.steps));
+  const faults = file ? await shortenFile(file) : await faultsOf(...files.map(readSteps));
+  const kinds = new Map(faults.map((fault) => [fault.what, fault]));
+  say([...kinds.values()].map(describe).join('\n') || 'No fault');
   return faults;
 };
 

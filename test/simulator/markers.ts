@@ -12,6 +12,16 @@ export const markersIn = (text: string): string[] => [
 export const renumberMarkers = (text: string, offset: number): string =>
   text.replaceAll(pattern, (word) => markerWord(Number(word.slice(2)) + offset));
 
+/** Each fee is a unique amount in yuan, such as 1,042,317. */
+export const feeAmount = (number: number): number => 1_000_317 + (number % 1_000) * 1_000;
+
+/** Finds them in yuan and in fen, with or without separators. Each is returned in yuan. */
+export const feesIn = (text: string): string[] => [
+  ...new Set(
+    text.match(/(?<![\w.-])1,?\d{3},?317(?=(00)?(?![\w-]))/g)?.map((amount) => amount.replaceAll(',', '')),
+  ),
+];
+
 /** The fields whose forms say that only staff read them, by the last word of the route or the name of the step. */
 const internalFields: Record<string, string[]> = {
   'tickets': ['levelReason', 'note'],

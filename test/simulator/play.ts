@@ -3,7 +3,7 @@ import { roundOfChecks } from './checks/round.ts';
 import { diceFor } from './draw/dice.ts';
 import { drawStep, signInAgain } from './draw/step.ts';
 import { textAt } from './json.ts';
-import { renumberMarkers } from './markers.ts';
+import { markersIn, renumberMarkers } from './markers.ts';
 import { perform } from './perform/step.ts';
 import { editStep, type Step } from './steps.ts';
 import type { Reply } from './world/client.ts';
@@ -46,7 +46,12 @@ export const playSeed = async (
 
 /** Several lists can be replayed in one world. Returns each step's status, or undefined where it was not taken. */
 export const replay = async (world: World, steps: readonly Step[]): Promise<(number | undefined)[]> => {
-  const markersBefore = Number([...world.markers.keys()].sort().at(-1)?.slice(2) ?? 0);
+  const markersBefore = Number(
+    markersIn([...world.markers.keys()].join(' '))
+      .sort()
+      .at(-1)
+      ?.slice(2) ?? 0,
+  );
   /** By the vendor and the stored number. */
   const numbers = new Map<string, string>();
   const statuses: (number | undefined)[] = [];

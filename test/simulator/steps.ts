@@ -27,6 +27,8 @@ const mailStep = z.strictObject({
   kind: z.literal('mail'),
   /** A ticket's number. Absent for a mail that begins a thread. */
   replyTo: z.string().optional(),
+  /** A fee in yuan. The person answers the newest mail that names it, and quotes that mail. */
+  quoting: z.string().optional(),
   subject: z.string().optional(),
   text: z.string(),
   cc: z.array(z.string()).default([]),

@@ -16,25 +16,45 @@ const isSkipped = ({ path }: Operation): boolean =>
 const requiredQuery = ({ parameters }: Operation): string[] =>
   parameters.filter((one) => one.in === 'query' && one.required).map(({ name }) => name);
 
+const isReadable = (operation: Operation): boolean =>
+  operation.method === 'GET' && !isSkipped(operation) && requiredQuery(operation).length === 0;
+
 /** The lists, and every route that begins with the path of a changed record. */
 const pathsOf = (world: World, { touched }: Vendor): string[] =>
-  [...world.operations.values()]
-    .filter((one) => one.method === 'GET' && !isSkipped(one) && requiredQuery(one).length === 0)
-    .flatMap((operation) => {
-      const [, list, rest = ''] = /^(.*?)\/\{\w+\}(.*)$/.exec(operation.path) ?? [];
-      const query = takes(operation, 'limit') ? '?limit=100' : '';
-      if (list === undefined) return operation.path + query;
-      const records = rest.includes('{') ? [] : [...touched].filter((path) => path.startsWith(`${list}/`));
-      return records.map((path) => path + rest + query);
-    });
+  [...world.operations.values()].filter(isReadable).flatMap((operation) => {
+    const [, list, rest = ''] = /^(.*?)\/\{\w+\}(.*)$/.exec(operation.path) ?? [];
+    const query = takes(operation, 'limit') ? '?limit=100' : '';
+    if (list === undefined) return operation.path + query;
+    const records = rest.includes('{') ? [] : [...touched].filter((path) => path.startsWith(`${list}/`));
+    return records.map((path) => path + rest + query);
+  });
 
 const reportsOf = (contract: string): string[] => {
   const period = recentPeriod();
-  const files = ['quarterly.html', 'quarterly.json', 'quarterly.xlsx', 'sla.xlsx', 'statement.html'];
+  const files = [
+    'quarterly.html',
+    'quarterly.json',
+    'quarterly.xlsx',
+    'quarterly.csv',
+    'sla.xlsx',
+    'statement.html',
+  ];
   return [
     ...files.map((file) => `/exports/${file}?contract=${contract}&period=${period}`),
     ...['sla.report', 'reports.quarterly'].map((name) => trpcPath(name, { contract, period })),
   ];
+};
+
+/** The customer's page with its activity, and every list and export that can be filtered by the customer. */
+const filteredBy = (world: World, customer: string): string[] => {
+  const lists = [...world.operations.values()]
+    .filter((one) => isReadable(one) && takes(one, 'customer') && !one.path.includes('{'))
+    .flatMap((operation) => {
+      const path = `${operation.path}?customer=${customer}`;
+      const states = operation.path.startsWith('/v1/ticket') ? ['closed', 'cancelled'] : [];
+      return [path, ...states.map((state) => `${path}&state=${state}`)];
+    });
+  return [`/v1/customers/${customer}`, trpcPath('tickets.list', { customer }), ...lists];
 };
 
 /** Looks for the newest texts by their markers. */
@@ -42,7 +62,7 @@ const searchesOf = ({ markers }: World, vendor: Vendor): string[] =>
   [...markers]
     .filter(
       ([, { author, isInternal, tickets }]) =>
-        author.vendor === vendor && (isInternal || tickets.some((one) => one.isRefiled)),
+        author.vendor === vendor && (isInternal || tickets.some((one) => one.refiledAt)),
     )
     .slice(-10)
     .flatMap(([word]) => [`/v1/search?q=${word}`, `/v1/lookup?q=${word}`]);
@@ -95,8 +115,9 @@ export const browser = (world: World): ((vendor: Vendor) => Promise<void>) => {
         return read(reader, [...common, ...own.flatMap(({ id }) => reportsOf(id)), bundle]);
       }),
     );
-    // Staff may read all of their vendor's text, so this finds server errors and the other vendor's.
-    await read(founder, common);
+    // Staff may read all of their vendor's text, so this finds server errors, the other vendor's, and leaking filters.
+    const withTickets = new Set([...vendor.tickets.values()].map(({ customer }) => customer));
+    await read(founder, [...common, ...[...withTickets].flatMap((id) => filteredBy(world, id))]);
     vendor.touched.clear();
   };
 };

@@ -62,7 +62,7 @@ const moneyFaults = async (subject: Subject): Promise<Fault[]> => {
 const countFaults = async (subject: Subject): Promise<Fault[]> => {
   const { world, vendor, customer, tickets } = subject;
   const user = vendor.people.find(
-    (one) => one.customer === customer.id && one.token && one.goneAt === undefined,
+    (one) => one.customer === customer.id && one.token && !one.sites && one.goneAt === undefined,
   );
   const portal =
     user &&

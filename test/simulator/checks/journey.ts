@@ -51,6 +51,7 @@ export const journeyFaults = async ({ ready, dir }: TestStack, key?: string): Pr
     operations: new Map(),
     mailbox: openMailbox(join(dir, 'mail')),
     vendors: [],
+    webhookCalls: [],
     markers: new Map(),
     step: 0,
     outcomes: new Map(),

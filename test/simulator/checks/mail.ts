@@ -11,7 +11,7 @@ const isPersonal = (link: string): boolean => new URL(link).pathname.startsWith(
 const isOfMisfiled = ({ vendor, customer }: Person, link: string): boolean => {
   const ticket = vendor.tickets.get(/\/(T-\d+)\./.exec(link)?.[1] ?? '');
   return (
-    ticket?.isRefiled === true && ticket.customer === customer && ticket.successor?.customer !== customer
+    ticket?.refiledAt !== undefined && ticket.customer === customer && ticket.successor?.customer !== customer
   );
 };
 

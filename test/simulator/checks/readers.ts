@@ -1,14 +1,23 @@
 /** Text reaches only its readers. */
-import { markersIn } from '../markers.ts';
-import { type Marker, type Person, ticketIn, type World, withSuccessors } from '../world/model.ts';
+import { feesIn, markersIn } from '../markers.ts';
+import {
+  type Marker,
+  type Person,
+  type Ticket,
+  ticketIn,
+  type World,
+  withSuccessors,
+} from '../world/model.ts';
 
 /** `where` names the route or the kind of mail, and `source` the particular one. */
 export type Reading = {
   where: string;
   source: string;
   text: string;
-  /** Of a mail. Epoch ms. */
+  /** Of a mail or a webhook's call. Epoch ms. */
   sentAt?: number;
+  /** The customer by whom a list or an export is filtered. */
+  filter?: string | undefined;
 };
 
 /** The Date header has whole seconds, and a mail may be on its way when something changes. */
@@ -26,30 +35,46 @@ const isNamedElsewhere = ({ tickets }: Marker, reader: Person, { source }: Readi
     (ticket) => ticket && ticket.customer !== reader.customer && ticket.addresses.has(reader.email),
   );
 
+/** The tickets that have the text now. A mail may have been sent before its ticket was refiled. */
+const ticketsWith = ({ tickets }: Marker, { sentAt }: Reading): Ticket[] =>
+  tickets.flatMap(withSuccessors).filter(({ refiledAt }) => sentAt !== undefined || refiledAt === undefined);
+
+const isAbout = (customer: string, marker: Marker, reading: Reading): boolean =>
+  marker.tickets.length === 0
+    ? (marker.customers?.includes(customer) ?? true)
+    : ticketsWith(marker, reading).some((ticket) => ticket.customer === customer);
+
+const isOfOtherSite = ({ sites }: Person, marker: Marker, reading: Reading): boolean => {
+  const about = [
+    ...ticketsWith(marker, reading).flatMap((ticket) => [...ticket.sites]),
+    marker.site ?? [],
+  ].flat();
+  return sites !== undefined && about.length > 0 && !about.some((site) => sites.includes(site));
+};
+
 /** Who the reader is, if they must not see the text. */
 const trespasserOf = (marker: Marker, reader: Person, reading: Reading): string | undefined => {
-  const { text, sentAt } = reading;
+  const { text, sentAt, filter } = reading;
   const isMail = sentAt !== undefined;
-  const { author, customers, isInternal } = marker;
-  if (reader.vendor !== author.vendor) return 'another vendor';
+  if (reader.vendor !== marker.author.vendor) return 'another vendor';
   if (isMail && wasAway(reader, marker, sentAt) && !isNamedElsewhere(marker, reader, reading))
     return 'somebody who has left';
-  if (reader.customer === undefined) return undefined;
-  if (isInternal) return 'a customer';
-  if (marker.tickets.length === 0)
-    return customers && !customers.includes(reader.customer) ? 'another customer' : undefined;
+  if (reader.customer === undefined)
+    return filter && !isAbout(filter, marker, reading) ? 'staff who filter by another customer' : undefined;
+  if (marker.isInternal) return 'a customer';
 
-  // A mail may have been sent before its ticket was refiled.
-  const tickets = marker.tickets.flatMap(withSuccessors).filter(({ isRefiled }) => isMail || !isRefiled);
+  const tickets = ticketsWith(marker, reading);
   if (tickets.some(({ addresses }) => addresses.has(reader.email))) return undefined;
-  if (tickets.every(({ customer }) => customer !== reader.customer)) return 'another customer';
+  if (!isAbout(reader.customer, marker, reading)) return 'another customer';
+  if (marker.isForOwner && !reader.isOwner) return 'somebody who may not see the fee';
+  if (isOfOtherSite(reader, marker, reading)) return 'a contact of another site';
   if (reader.isRepresentative && tickets.some(({ isForCompany }) => isForCompany)) return undefined;
-  const isTicketMail = isMail && text.includes('/hooks/ticket/');
+  const isTicketMail = isMail && tickets.length > 0 && text.includes('/hooks/ticket/');
   return isTicketMail && !reader.hasSubscribed ? 'a colleague who has not subscribed' : undefined;
 };
 
 export const checkReaders = (world: World, reader: Person, reading: Reading): void => {
-  for (const word of markersIn(reading.text)) {
+  for (const word of [...markersIn(reading.text), ...feesIn(reading.text)]) {
     const marker = world.markers.get(word);
     const trespasser = marker && trespasserOf(marker, reader, reading);
     if (marker && trespasser)

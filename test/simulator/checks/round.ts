@@ -4,17 +4,20 @@ import { listAll } from '../world/client.ts';
 import { type Fault, founderOf, type Vendor, type World } from '../world/model.ts';
 import { browser } from './browse.ts';
 import { figureFaults } from './figures.ts';
+import { keyFaults } from './keys.ts';
 import { lastingFaults } from './lasting.ts';
 import { logFaults } from './logs.ts';
 import { mailChecker } from './mail.ts';
 import type { ListedTicket } from './shapes.ts';
 import { conversationFaults, erasureFaults, listFaults } from './tickets.ts';
 import { waitingFaults } from './waiting.ts';
+import { webhookChecker } from './webhooks.ts';
 
 const stateFaults = async (world: World, vendor: Vendor): Promise<Fault[]> => {
   const tickets = await listAll<ListedTicket>(world, founderOf(vendor), '/v1/tickets');
   return [
     ...listFaults(vendor, tickets),
+    ...(await keyFaults(world, vendor)),
     ...(await erasureFaults(world, vendor, tickets)),
     ...(await waitingFaults(world, vendor, tickets)),
     ...(await figureFaults(world, vendor, tickets)),
@@ -40,7 +43,7 @@ const mailIsSent = async (world: World, vendor: Vendor): Promise<void> => {
 };
 
 export const roundOfChecks = (world: World): (() => Promise<void>) => {
-  const [checkMail, browse] = [mailChecker(world), browser(world)];
+  const [checkMail, checkWebhooks, browse] = [mailChecker(world), webhookChecker(world), browser(world)];
   const known = new Set<string>();
   return async () => {
     for (const vendor of world.vendors) {
@@ -57,6 +60,7 @@ export const roundOfChecks = (world: World): (() => Promise<void>) => {
       await mailIsSent(world, vendor);
     }
     await checkMail();
+    checkWebhooks();
     for (const fault of logFaults(world.dir)) world.report(fault);
   };
 };

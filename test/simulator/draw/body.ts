@@ -87,7 +87,8 @@ const amendedContract: Filler = async (scene) => {
   const { world, person, dice } = scene;
   const source = (await send(world, person, `/v1/contracts/${(await contractOf(scene))?.id}/source`)).json;
   const file = isObject(source) && isObject(source.file) ? source.file : undefined;
-  return file && { ...file, annualFee: { currency: 'CNY', amount: dice.between(60, 130) * 100_000 } };
+  const annualFee = { currency: 'CNY', amount: dice.fee() * 100 };
+  return file && { ...file, annualFee, otherClauses: [{ title: dice.text(), text: dice.text() }] };
 };
 
 const editedPlan: Filler = async (scene) => {

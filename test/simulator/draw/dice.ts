@@ -1,6 +1,6 @@
 /** Seeded draws. Each depends on what the product offers at that moment, so they are made one at a time. */
 import fc from 'fast-check';
-import { markerWord } from '../markers.ts';
+import { feeAmount, markerWord } from '../markers.ts';
 
 export type Dice = ReturnType<typeof diceFor>;
 
@@ -13,6 +13,8 @@ export const diceFor = (seed: number) => {
     numRuns: 1,
   })[0] as Iterator<number>;
   let markers = 0;
+  // The lower numbers are those of the first contracts.
+  let fees = 100;
   const roll = <T>(arbitrary: fc.Arbitrary<T>): T =>
     fc.sample(arbitrary, { seed: seeds.next().value, numRuns: 1, unbiased: true })[0] as T;
   const between = (min: number, max: number): number => roll(fc.integer({ min, max }));
@@ -27,6 +29,11 @@ export const diceFor = (seed: number) => {
     between,
     pick,
     marker,
+    /** In yuan. */
+    fee: (): number => {
+      fees += 1;
+      return feeAmount(fees);
+    },
     chance: (percent: number): boolean => between(1, 100) <= percent,
     /** Weights are whole numbers. */
     weighted: <T>(items: readonly T[], weightOf: (item: T) => number): T | undefined =>

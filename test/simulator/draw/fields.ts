@@ -177,8 +177,7 @@ export const fillers: Record<string, Filler> = {
   'period': ({ dice }) => relative('quarter', -dice.between(0, 2)),
   'account': leftOut,
   'payee account': () => '6222021102003456789',
-  'fee': ({ dice, operation }) =>
-    operation.path.endsWith('/renewal') ? dice.between(60, 130) * 100_000 : '8万',
+  'fee': ({ dice, operation }) => (operation.path.endsWith('/renewal') ? dice.fee() * 100 : `${dice.fee()}`),
   'amount': yuan,
   'price': yuan,
   'paid': yuan,

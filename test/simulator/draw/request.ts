@@ -27,9 +27,9 @@ const idOf = (name: string, item: JsonObject): string | undefined => {
   return id === undefined ? undefined : `${id}`;
 };
 
-/** The founder, the first lead, QA and the owner who signs upgrades stay, so that the work can go on. */
-const mayChange = ({ people }: Vendor, { id }: JsonObject): boolean =>
-  id !== 'customer-owner-kh-2' && people.slice(0, 3).every((one) => one.id !== id);
+/** The founder, the first lead, QA, the owner who signs upgrades and the site's contact stay, so that the work can go on. */
+export const mayChange = ({ people }: Vendor, { id, sites }: JsonObject): boolean =>
+  id !== 'customer-owner-kh-2' && !isFilled(sites) && people.slice(0, 3).every((one) => one.id !== id);
 
 const isOfPlayers = ({ customers }: Vendor, list: string, item: JsonObject): boolean => {
   const customer = list === '/v1/customers' ? item.id : item.customer;

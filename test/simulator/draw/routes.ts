@@ -32,6 +32,8 @@ const weights: Record<string, number> = {
   '/v1/releases/{id}/withdraw': 1,
   '/v1/approvals': 12,
   '/payments': 12,
+  '/renewal': 16,
+  '/v1/contracts': 10,
   '/quarterly/send': 12,
   '/v1/customizations': 8,
   '/estimate': 10,

@@ -7,15 +7,20 @@ import { hasFreshCode, signIn } from '../world/accounts.ts';
 import { send } from '../world/client.ts';
 import { formsIn } from '../world/forms.ts';
 import type { Mail } from '../world/mailbox.ts';
-import { type Person, ticketIn, type Vendor, type World } from '../world/model.ts';
+import { type Person, ticketIn, type World } from '../world/model.ts';
 import type { Operation } from '../world/openapi.ts';
 import type { Dice } from './dice.ts';
 import { drawRequest, drawTicketCommand } from './request.ts';
 import { isSigning, isTicketCommand, weightOf, writingRoutes } from './routes.ts';
 import { offered } from './scene.ts';
-
-type Turn = { world: World; dice: Dice; vendor: Vendor };
-type Draw = (turn: Turn) => Promise<Step | undefined> | Step | undefined;
+import {
+  answerMailWithFee,
+  createKey,
+  deactivateKeyHolder,
+  mergeDuplicate,
+  refileToOtherCustomer,
+} from './situations.ts';
+import { type Draw, recentMail, type Turn } from './turn.ts';
 
 const mayUse = async (world: World, person: Person, { permission }: Operation): Promise<boolean> => {
   person.may ??= ((await send(world, person, '/v1/me')).json as { may?: string[] }).may ?? [];
@@ -34,16 +39,6 @@ const otherRequest: Draw = async ({ world, dice, vendor }) => {
   // The founder and the first lead do most of the work.
   const person = dice.weighted(able, (one) => (vendor.people.indexOf(one) < 2 && !isByAnybody ? 4 : 1));
   return person && drawRequest({ world, dice, person }, operation);
-};
-
-/** One of the newest mails that pass the test, with its recipient. */
-const recentMail = async ({ world, dice, vendor }: Turn, test: (mail: Mail) => boolean) => {
-  const received = (await world.mailbox.all())
-    .filter(test)
-    .flatMap((mail) =>
-      vendor.people.filter(({ email }) => mail.to.includes(email)).map((person) => ({ mail, person })),
-    );
-  return dice.pick(received.slice(-12));
 };
 
 const colleagues = ({ dice, vendor }: Turn, { customer, email }: Person): string[] => {
@@ -155,6 +150,11 @@ const draws: [weight: number, draw: Draw][] = [
   [700, followLink(/^(approval|survey|document)$/)],
   [1_500, signature],
   [100, invitation],
+  [150, answerMailWithFee],
+  [200, mergeDuplicate],
+  [220, refileToOtherCustomer],
+  [130, createKey],
+  [50, deactivateKeyHolder],
   [10, () => ({ kind: 'wait', seconds: 6 })],
   [6, () => ({ kind: 'restart-worker' })],
 ];

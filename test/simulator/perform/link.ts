@@ -4,7 +4,7 @@ import { markersIn } from '../markers.ts';
 import type { StepOf } from '../steps.ts';
 import { type Reply, send } from '../world/client.ts';
 import { type Form, formsIn } from '../world/forms.ts';
-import type { Mail } from '../world/mailbox.ts';
+import { codeIn, type Mail } from '../world/mailbox.ts';
 import {
   type Fault,
   type Person,
@@ -13,7 +13,7 @@ import {
   type World,
   withSuccessors,
 } from '../world/model.ts';
-import { mailPatienceMs } from './mail.ts';
+import { patienceFor } from './mail.ts';
 import { noteMarkers, tallyCommand, ticketOf } from './tally.ts';
 
 type LinkStep = StepOf<'link'>;
@@ -36,8 +36,6 @@ const submit = (
   for (const [field = '', entry = ''] of fields) body.append(field, entry);
   return send(world, person, new URL(form.action ?? link, link).href, { method: 'POST', body });
 };
-
-const codeIn = ({ text }: Mail): string | undefined => /验证码为 (\d{6})/.exec(text)?.[1];
 
 /** An owner's decision needs the code that its button has mailed. */
 const enterCode = async (visit: Visit, earlier: ReadonlySet<Mail>): Promise<Reply | undefined> => {
@@ -104,7 +102,7 @@ export const performLink = async (
   const { hook, about, button, text, twice } = step;
   const linkIn = (mail: Mail): string | undefined =>
     mail.links.find((one) => one.includes(`/hooks/${hook}/`) && subjectOfLink(one, mail) === about);
-  const mail = await world.mailbox.find(person.email, (one) => Boolean(linkIn(one)), mailPatienceMs);
+  const mail = await world.mailbox.find(person.email, (one) => Boolean(linkIn(one)), patienceFor(step));
   const link = mail && linkIn(mail);
   const page = link ? (await send(world, person, link)).text : '';
   const form = formsIn(page).find((one) => one.buttons.includes(button));

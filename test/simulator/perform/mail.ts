@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { rawMail } from '@perennial/testkit/channels/raw-mail';
 import { textAt } from '../json.ts';
-import { markersIn } from '../markers.ts';
+import { feesIn, markersIn } from '../markers.ts';
 import type { StepOf } from '../steps.ts';
 import { type Reply, send } from '../world/client.ts';
 import { mailServer, supportAddress } from '../world/found.ts';
@@ -10,14 +10,19 @@ import type { Mail } from '../world/mailbox.ts';
 import { founderOf, type Person, ticketIn, type World } from '../world/model.ts';
 import { newTicket, noteMarkers, ticketOf } from './tally.ts';
 
-/** A replayed step may come sooner than the mail that it answers. */
-export const mailPatienceMs = 8_000;
+/** A replayed step may come sooner than its mail. That of a step with a `status` is known to come. */
+export const patienceFor = ({ status }: { status?: number | undefined }): number => (status ? 60_000 : 8_000);
+
+const quoted = ({ text }: Mail): string => text.replaceAll(/^/gm, '> ');
+
+const isAnsweredBy = ({ replyTo, quoting = '' }: StepOf<'mail'>, { subject, text }: Mail): boolean =>
+  ticketIn(subject) === replyTo && (replyTo !== undefined || feesIn(text).includes(quoting));
 
 const messageOf = ({ email, vendor }: Person, step: StepOf<'mail'>, answered: Mail | undefined): string =>
   rawMail({
     from: email,
     subject: answered ? `Re: ${answered.subject}` : (step.subject ?? ''),
-    text: step.text,
+    text: answered && step.quoting ? `${step.text}\n\n${quoted(answered)}` : step.text,
     headers: {
       'To': answered?.replyTo ?? supportAddress(vendor),
       'Cc': step.cc.join(', '),
@@ -34,11 +39,12 @@ export const performMail = async (
   step: StepOf<'mail'>,
 ): Promise<Reply | undefined> => {
   const { vendor, email } = author;
-  const { replyTo, subject = '', text, cc, twice } = step;
-  const answered = replyTo
-    ? await world.mailbox.find(email, (mail) => ticketIn(mail.subject) === replyTo, mailPatienceMs)
+  const { replyTo, quoting, subject = '', text, cc, twice } = step;
+  const isAnswer = Boolean(replyTo ?? quoting);
+  const answered = isAnswer
+    ? await world.mailbox.find(email, (mail) => isAnsweredBy(step, mail), patienceFor(step))
     : undefined;
-  if (replyTo && !answered) return undefined;
+  if (isAnswer && !answered) return undefined;
 
   // The product decides which ticket the mail joins. Until then, it is its sender's.
   const own = newTicket(author.customer ?? '', [email, author.linkedTo?.email ?? [], cc].flat());

@@ -10,12 +10,16 @@ import { fillPath, type Operation, takes } from '../world/openapi.ts';
 import {
   addressesIn,
   newTicket,
+  noteFees,
   noteMarkers,
+  noteSites,
   noteTicket,
   tallyAdoption,
   tallyCommand,
   tallyContacts,
+  tallyKey,
   tallyPerson,
+  tallyRefiling,
   ticketOf,
 } from './tally.ts';
 
@@ -82,6 +86,9 @@ const noteTyping = (
 ): void => {
   const about = opened ? [opened] : tickets;
   for (const ticket of about) for (const address of addressesIn(step.body)) ticket.addresses.add(address);
+  if (opened) noteSites(opened, step.body);
+  noteFees(world, JSON.stringify(step.body ?? ''), author, customers);
+  const clauses = stringsIn(isObject(step.body) ? step.body.otherClauses : undefined).map(({ text }) => text);
   for (const { command, body } of [...commandsOf(step), { command: '', body: { reason: step.reason ?? '' } }])
     for (const { field, text } of stringsIn(body)) {
       const isNote = textAt(body, 'visibility') === 'internal';
@@ -89,8 +96,9 @@ const noteTyping = (
       const place = step.route.includes(' /v1/tickets') ? `a ticket's ${command}` : step.route;
       noteMarkers(world, text, {
         author,
-        typedInto: `${place}.${field}`,
+        typedInto: clauses.includes(text) ? 'a text clause' : `${place}.${field}`,
         isInternal,
+        isForOwner: clauses.includes(text),
         customers,
         tickets: about,
       });
@@ -117,7 +125,8 @@ const tallyTickets = (
 ): void => {
   if (opened) {
     const [refiled] = tickets;
-    if (refiled) Object.assign(refiled, { isRefiled: true, successor: opened, readdressedAt: Date.now() });
+    if (refiled) tallyRefiling(person.vendor, refiled, opened);
+    opened.sites.add(textAt(json, 'site') ?? '');
     opened.lacksModule = stringsIn(step.body).some(
       ({ field, text }) => field === 'unknown' && text === 'module',
     );
@@ -153,6 +162,8 @@ const tally = async (
     route.endsWith('/confirm-outage') && vendor.tickets.get(textAt(reply.json, 'ticket') ?? '');
   if (confirmed) tallyCommand(person, confirmed, 'reopen', undefined);
   tallyPayment(vendor, step, subject, reply);
+  if (route === 'POST /v1/keys') tallyKey(person, reply.json);
+  if (route.endsWith(' /v1/contracts')) vendor.touched.add(`/v1/contracts/${textAt(body, 'id')}`);
   if (route.includes('/customers/{id}/people')) tallyContacts(vendor, params.id ?? '', reply.json);
   const changed = route.includes(' /v1/people/') ? params.id : params.person;
   if (changed) await tallyPerson(world, vendor, changed, route);

@@ -6,7 +6,7 @@ import type { Reply } from '../world/client.ts';
 import type { Mail } from '../world/mailbox.ts';
 import { type Person, personWith, type World } from '../world/model.ts';
 import { performLink } from './link.ts';
-import { mailPatienceMs, performMail } from './mail.ts';
+import { patienceFor, performMail } from './mail.ts';
 import { countOutcome } from './outcomes.ts';
 import { performRequest } from './request.ts';
 import { performSigning } from './sign.ts';
@@ -20,7 +20,11 @@ const act = async (world: World, person: Person, step: PersonStep): Promise<Repl
   if (step.kind === 'mail') return performMail(world, person, step);
   if (step.kind === 'link') return performLink(world, person, step);
   if (step.kind === 'accept-invitation') {
-    const mail = await world.mailbox.find(person.email, (one) => Boolean(invitationIn(one)), mailPatienceMs);
+    const mail = await world.mailbox.find(
+      person.email,
+      (one) => Boolean(invitationIn(one)),
+      patienceFor(step),
+    );
     return mail && acceptInvitation(world, person, invitationIn(mail) ?? '');
   }
   if (!person.token && person.account) await signIn(world, person);

@@ -1,6 +1,6 @@
 /** Records what people have typed, and what the product has accepted. */
 import { isObject, type Json, stringsIn, textAt } from '../json.ts';
-import { markersIn } from '../markers.ts';
+import { feesIn, markersIn } from '../markers.ts';
 import { call, send } from '../world/client.ts';
 import {
   addPerson,
@@ -20,12 +20,29 @@ export const noteMarkers = (world: World, text: string, marker: Omit<Marker, 'st
     world.markers.set(word, { ...marker, step: world.markers.get(word)?.step ?? world.step });
 };
 
+/** A fee that is sent again, as in an amendment, is still its first customer's. */
+export const noteFees = (
+  world: World,
+  text: string,
+  author: Person,
+  customers: string[] | undefined,
+): void => {
+  const marker = { author, customers, typedInto: 'a fee', isInternal: false, isForOwner: true, tickets: [] };
+  for (const fee of feesIn(text))
+    if (!world.markers.has(fee)) world.markers.set(fee, { ...marker, step: world.step });
+};
+
+export const noteSites = (ticket: Ticket, value: Json | undefined): void => {
+  for (const { field, text } of stringsIn(value)) if (field === 'site') ticket.sites.add(text);
+};
+
 export const addressesIn = (value: Json | undefined): string[] =>
   stringsIn(value).flatMap(({ text }) => (/^\S+@\S+$/.test(text) ? text : []));
 
 export const newTicket = (customer: string, addresses: readonly string[]): Ticket => ({
   no: '',
   customer,
+  sites: new Set(),
   addresses: new Set(addresses),
   removedCc: new Set(),
   messages: new Set(),
@@ -44,11 +61,19 @@ export const isFollowUp = (description: string): boolean => /\bT-\d+/.test(descr
 export const ticketOf = async (world: World, vendor: Vendor, no: string): Promise<Ticket | undefined> => {
   const known = vendor.tickets.get(no);
   if (known) return known;
-  type Shown = { customer: string; title: string; description: string; requester: Json; cc?: string[] };
+  type Shown = {
+    customer: string;
+    site: string;
+    title: string;
+    description: string;
+    requester: Json;
+    cc?: string[];
+  };
   const { ok, json } = await send(world, founderOf(vendor), `/v1/tickets/${no}`);
   if (!ok) return undefined;
-  const { customer, title, description, requester, cc = [] } = json as Shown;
+  const { customer, site, title, description, requester, cc = [] } = json as Shown;
   const ticket = newTicket(customer, [...addressesIn(requester), ...cc]);
+  ticket.sites.add(site);
   noteTicket(vendor, ticket, no);
   ticket.isFollowUp = isFollowUp(description);
   if (ticket.isFollowUp) for (const word of markersIn(title)) world.markers.get(word)?.tickets.push(ticket);
@@ -96,6 +121,7 @@ export const tallyCommand = (
   const fields = isObject(body) ? body : {};
   if (conversation.includes(command))
     for (const word of markersIn(textAt(body, 'text') ?? '')) ticket.messages.add(word);
+  noteSites(ticket, body);
   if (fields.module) ticket.lacksModule = false;
   if (command === 'cc') {
     for (const address of addressesIn(fields.remove)) ticket.removedCc.add(address);
@@ -129,8 +155,8 @@ type Listed = {
 
 /** The earlier address stays on its tickets, and is then nobody's in the register. */
 const changeAddress = (earlier: Person, person: Person): void => {
-  const { account, token, goneAt, hasSubscribed = false } = earlier;
-  Object.assign(person, { account, token, goneAt, hasSubscribed });
+  const { account, token, goneAt, isOwner, hasSubscribed = false } = earlier;
+  Object.assign(person, { account, token, goneAt, isOwner, hasSubscribed });
   for (const ticket of person.vendor.tickets.values())
     if (ticket.openedBy === person.id) ticket.addresses.add(person.email);
   Object.assign(earlier, {
@@ -153,6 +179,7 @@ export const tallyContacts = (vendor: Vendor, customer: string, response: Json |
     if (earlier) changeAddress(earlier, person);
     if (subscribed) person.hasSubscribed = true;
     if (isContact || roles.includes('customer-owner')) person.isRepresentative = true;
+    if (roles.includes('customer-owner')) person.isOwner = true;
   }
 };
 
@@ -176,6 +203,7 @@ export const tallyPerson = async (
   for (const person of vendor.people.filter((one) => one.id === id)) {
     person.changedAt = Date.now();
     person.may = undefined;
+    if (roles.some((grant) => textAt(grant, 'role') === 'customer-owner')) person.isOwner = true;
     if (action.endsWith('/reset')) person.token = undefined;
     // A customer's user who loses the role still gets the mail of their own tickets.
     const isGone = person.isErased || status === 'deactivated' || (hasLostRoles && !person.customer);
@@ -186,4 +214,26 @@ export const tallyPerson = async (
       ];
     person.goneAt = isGone ? (person.goneAt ?? world.step) : undefined;
   }
+  for (const key of vendor.keys)
+    if (key.holders.some((one) => one.isErased || (one.id === id && status === 'deactivated')))
+      key.hasEnded = true;
+};
+
+/** The tickets that were merged into it leave the customer with it. */
+export const tallyRefiling = ({ tickets }: Vendor, refiled: Ticket, successor: Ticket): void => {
+  for (const ticket of tickets.values())
+    if (withSuccessors(ticket).includes(refiled)) {
+      ticket.refiledAt ??= Date.now();
+      ticket.readdressedAt = Date.now();
+    }
+  refiled.successor = successor;
+};
+
+export const tallyKey = (creator: Person, created: Json | undefined): void => {
+  const { people, keys } = creator.vendor;
+  keys.push({
+    name: textAt(created, 'name') ?? '',
+    secret: textAt(created, 'secret') ?? '',
+    holders: [creator, ...people.filter(({ id }) => id === textAt(created, 'person'))],
+  });
 };

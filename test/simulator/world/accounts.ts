@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Secret, TOTP } from 'otpauth';
 import { textAt } from '../json.ts';
 import { post, type Reply, send } from './client.ts';
+import { codeIn } from './mailbox.ts';
 import type { Person, World } from './model.ts';
 
 export const password = 'correct horse battery';
@@ -21,13 +22,11 @@ export const nextCode = async ({ account, email }: Person): Promise<string> => {
   return totp.generate({ timestamp: account.usedStep * periodMs });
 };
 
-const sessionHeaders = ({ urls }: World, { headers }: Reply): Record<string, string> => ({
-  Origin: urls.intake,
-  Cookie: headers
+const cookieOf = ({ headers }: Reply): string =>
+  headers
     .getSetCookie()
     .map((cookie) => cookie.split(';')[0])
-    .join('; '),
-});
+    .join('; ');
 
 const enrol = async (world: World, person: Person): Promise<void> => {
   const { totpURI } = await post<{ totpURI: string }>(world, person, '/auth/two-factor/enable', { password });
@@ -54,9 +53,21 @@ export const signIn = async (world: World, person: Person): Promise<void> => {
   const second = await send(world, person, '/auth/two-factor/verify-totp', {
     method: 'POST',
     json: { code: await nextCode(person) },
-    headers: sessionHeaders(world, first),
+    headers: { Origin: world.urls.intake, Cookie: cookieOf(first) },
   });
   person.token = textAt(second.json, 'token');
+};
+
+/** For a contact without an account. */
+export const signInByCode = async (world: World, person: Person): Promise<void> => {
+  const { email } = person;
+  const { challenge } = await post<{ challenge: string }>(world, person, '/auth/sign-in/code', { email });
+  const mail = await world.mailbox.find(email, (one) => Boolean(codeIn(one)), 60_000);
+  if (!mail) throw new Error(`${email} was mailed no sign-in code`);
+  const json = { challenge, code: codeIn(mail) ?? '' };
+  const reply = await send(world, person, '/auth/sign-in/code/verify', { method: 'POST', json });
+  if (!reply.ok) throw new Error(`${email} could not sign in with the mailed code: ${reply.text}`);
+  person.token = cookieOf(reply);
 };
 
 /** Also for the link of a password reset. */

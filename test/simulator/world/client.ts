@@ -52,6 +52,19 @@ export const routeOf = (target: string): string =>
     .replace(/^(\/hooks\/[\w-]+).*/, '$1')
     .replaceAll(/(?<=.)\/[^/]*\d[^/]*/g, '/…');
 
+const credentialsOf = ({ urls }: World, { token, sites }: Person): Record<string, string> => {
+  if (sites) return { Origin: urls.intake, ...(token && { Cookie: token }) };
+  return token ? { Authorization: `Bearer ${token}` } : {};
+};
+
+/** The customer whom a path or its query names, directly or by a contract. A contract's id begins with its customer's. */
+const filterIn = ({ vendor }: Person, target: string): string | undefined => {
+  const named = /(?:^\/v1\/customers\/|\b(?:customer|contract)(?:=|":"))([\w-]+)/.exec(
+    decodeURIComponent(target),
+  );
+  return vendor.customers.find(({ id }) => `${named?.[1]}-`.startsWith(`${id}-`))?.id;
+};
+
 /** `target` is a path of the API, or a link from a mail, which is opened without a session. A 503 is retried. */
 export const send = async (
   world: World,
@@ -63,7 +76,7 @@ export const send = async (
   const isLink = !target.startsWith('/');
   const headers = {
     'X-Forwarded-For': person.ip,
-    ...(person.token && !isLink && { Authorization: `Bearer ${person.token}` }),
+    ...(!isLink && credentialsOf(world, person)),
     ...(json !== undefined && { 'Content-Type': 'application/json' }),
     ...request.headers,
   };
@@ -82,7 +95,8 @@ export const send = async (
       detail: `${target}: ${reply.text}`,
     });
   if (reply.status === 401 && !isLink) person.token = undefined;
-  checkReaders(world, person, { where, source: target, text: reply.text });
+  const filter = method === 'GET' ? filterIn(person, target) : undefined;
+  checkReaders(world, person, { where, source: target, text: reply.text, filter });
   return reply;
 };
 

@@ -7,7 +7,7 @@ const servicesThatAre = (included: boolean, ...services: string[]): JsonObject =
   Object.fromEntries(services.map((service) => [service, { included }]));
 
 /** Its deadlines are seconds long, so that a run sees breaches, credits, automatic closing and archiving. */
-export const quickContract = (customer: string): JsonObject => ({
+export const quickContract = (customer: string, feeInYuan: number): JsonObject => ({
   id: `${customer}-quick`,
   customer,
   title: 'Annual service contract',
@@ -15,7 +15,7 @@ export const quickContract = (customer: string): JsonObject => ({
   from: day(-340),
   to: day(24),
   timeZone: 'Asia/Shanghai',
-  annualFee: { currency: 'CNY', amount: 12_000_000 },
+  annualFee: { currency: 'CNY', amount: feeInYuan * 100 },
   matrix: {
     site: { critical: 'P1', high: 'P1', normal: 'P2', low: 'P3' },
     module: { critical: 'P1', high: 'P2', normal: 'P3', low: 'P3' },

@@ -2,7 +2,8 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { JsonObject } from '../json.ts';
-import { tallyContacts } from '../perform/tally.ts';
+import { feeAmount } from '../markers.ts';
+import { noteFees, tallyContacts } from '../perform/tally.ts';
 import { day, instant } from '../times.ts';
 import { acceptInvitation } from './accounts.ts';
 import { call, listAll, post } from './client.ts';
@@ -37,7 +38,12 @@ const yearAhead = (): string => instant(300 * 24 * 60);
 /** 高峰 is also the name of a member of staff, and two clerks are called 王芳. */
 const clerks = ['王芳', '王芳', '高峰', '刘洋', '陈静', '赵磊', '黄燕', '吴刚', '徐娜', '朱军'];
 
-const putRows = (world: World, vendor: Vendor, register: string, rows: JsonObject[]): Promise<unknown> =>
+export const putRows = (
+  world: World,
+  vendor: Vendor,
+  register: string,
+  rows: JsonObject[],
+): Promise<unknown> =>
   call(world, founderOf(vendor), `/v1/registers/${register}`, { method: 'PUT', json: { rows, reason } });
 
 const giveAccount = async (world: World, person: Person, roles: string[]): Promise<void> => {
@@ -90,17 +96,27 @@ const addContact = async (
 const addPortalUser = (world: World, vendor: Vendor, customer: string, name: string, role: string) => {
   const id = `${role}-${customer}`;
   const email = `${role}@${customer}.${vendor.id}.example`;
-  return addUser(world, addPerson(vendor, { id, name, email, customer }), [role]);
+  const person = addPerson(vendor, { id, name, email, customer });
+  person.isOwner = role === 'customer-owner';
+  return addUser(world, person, [role]);
 };
 
-const term = (daysAgo: number): JsonObject => ({
+/** In yuan. */
+const newFee = (world: World, vendor: Vendor, customer: string): number => {
+  const fee = feeAmount(world.markers.size);
+  noteFees(world, `${fee}`, founderOf(vendor), [customer]);
+  return fee;
+};
+
+const term = (daysAgo: number, fee: number): JsonObject => ({
   from: day(-daysAgo).replace(/02-29$/, '02-28'),
-  fee: '6万',
+  fee: `${fee}`,
 });
 
 /** Two plants, ten clerks without accounts, and an owner who reads only mail. */
 const addOrdinaryCustomer = async (world: World, vendor: Vendor): Promise<Customer> => {
-  const customer = await addCustomer(world, vendor, 'kh-1', '瑞康医疗器械', { plan: '金牌', ...term(200) });
+  const terms = { plan: '金牌', ...term(200, newFee(world, vendor, 'kh-1')) };
+  const customer = await addCustomer(world, vendor, 'kh-1', '瑞康医疗器械', terms);
   await putRows(world, vendor, 'sites', [{ id: 'kh-1-b', name: '瑞康医疗器械二厂', customer: 'kh-1' }]);
   await addContact(world, vendor, 'kh-1', '马丽', { isOwner: true, isContact: true });
   for (const name of clerks) await addContact(world, vendor, 'kh-1', name);
@@ -118,7 +134,7 @@ const addQuickCustomer = async (world: World, vendor: Vendor): Promise<Customer>
     { ...site, id: 'kh-2-a', name: '安泰苏州工厂', maintenance },
     { ...site, id: 'kh-2-test', name: '安泰测试环境', staging: true },
   ]);
-  await post(world, founderOf(vendor), '/v1/contracts', quickContract(id));
+  await post(world, founderOf(vendor), '/v1/contracts', quickContract(id, newFee(world, vendor, id)));
   await addPortalUser(world, vendor, id, '许峰', 'customer-owner');
   await addPortalUser(world, vendor, id, '韩梅', 'customer');
   await addContact(world, vendor, id, '邓超', { isContact: true });
@@ -126,7 +142,13 @@ const addQuickCustomer = async (world: World, vendor: Vendor): Promise<Customer>
 };
 
 const addCustomerWithoutTerms = async (world: World, vendor: Vendor): Promise<Customer> => {
-  const customer = await addCustomer(world, vendor, 'kh-3', '博远医用材料', term(120));
+  const customer = await addCustomer(
+    world,
+    vendor,
+    'kh-3',
+    '博远医用材料',
+    term(120, newFee(world, vendor, 'kh-3')),
+  );
   await addContact(world, vendor, 'kh-3', '曹敏', { isOwner: true });
   await addPortalUser(world, vendor, 'kh-3', '彭飞', 'customer');
   return { ...customer, lacksTerms: true };
@@ -162,7 +184,7 @@ export const foundVendor = async (world: World, cli: string[], founding: Foundin
   for (const add of [addOrdinaryCustomer, addQuickCustomer, addCustomerWithoutTerms])
     vendor.customers.push(await add(world, vendor));
   for (let i = 4; i < 4 + idleCustomers; i += 1)
-    await addCustomer(world, vendor, `kh-${i}`, `恒润第${i}分公司`, { plan: '标准', ...term(8 * i) });
+    await addCustomer(world, vendor, `kh-${i}`, `恒润第${i}分公司`, { plan: '标准', ...term(8 * i, 60_000) });
   // The product does not know this person.
   addPerson(vendor, { id: '', name: '郑洁', email: `visitor@mail.${id}.example`, customer: 'none' });
   await post(world, founder, '/v1/request-types', { name: '咨询', type: 'question' });

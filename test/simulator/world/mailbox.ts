@@ -27,6 +27,8 @@ export type Mailbox = {
 
 export const urlPattern = /https?:\/\/[\w.:/?#&=%@~+-]*[\w/=-]/g;
 
+export const codeIn = ({ text }: Mail): string | undefined => /验证码为 (\d{6})/.exec(text)?.[1];
+
 const readMail = async (path: string): Promise<Mail> => {
   const {
     headers,

@@ -1,6 +1,7 @@
 /** What the simulator knows by itself. The checkers compare the product with it. */
 import type { Mailbox } from './mailbox.ts';
 import type { Operation } from './openapi.ts';
+import type { WebhookCall } from './webhooks.ts';
 
 export type Person = {
   /** Empty for an address that the register does not list. */
@@ -17,6 +18,8 @@ export type Person = {
   /** `login`: the address that they sign in with. `usedStep`: the last 30 seconds whose code was used. */
   account?: { login: string; secret: string; usedStep: number } | undefined;
   token?: string | undefined;
+  /** Of a contact whom only these sites list. They sign in with a mailed code, and `token` is their cookie. */
+  sites?: string[];
   /** The permissions that the product has listed for them. Undefined until it is asked again. */
   may?: string[] | undefined;
   /** The step at which they were deactivated, or lost their last role. */
@@ -30,12 +33,16 @@ export type Person = {
   hasSubscribed?: boolean;
   /** Was ever the customer's owner or one of its contacts. */
   isRepresentative?: boolean;
+  /** Was ever the customer's owner, who may see the fee. */
+  isOwner?: boolean | undefined;
   isErased?: boolean;
 };
 
 export type Ticket = {
   no: string;
   customer: string;
+  /** Each site that it was ever filed under. */
+  sites: Set<string>;
   /** Each address that was ever its requester's or in its CC. */
   addresses: Set<string>;
   /** The addresses that were taken off its CC, and that nobody has put back. */
@@ -46,7 +53,8 @@ export type Ticket = {
   openedBy?: string;
   /** The ticket into which it was merged or refiled. */
   successor?: Ticket;
-  isRefiled?: boolean;
+  /** When it was refiled, or the ticket into which it had been merged. Epoch ms. */
+  refiledAt?: number;
   isFollowUp?: boolean;
   isAlert?: boolean;
   /** An alert that has had no requester's address. It is addressed to the company. */
@@ -70,6 +78,9 @@ export type Customer = {
   surveyScores: Map<string, number>;
 };
 
+/** `holders` are its creator, and the person as whom it acts. */
+export type Key = { name: string; secret: string; holders: Person[]; hasEnded?: boolean };
+
 export type Vendor = {
   id: string;
   people: Person[];
@@ -77,6 +88,7 @@ export type Vendor = {
   customers: Customer[];
   modules: string[];
   gatewayKey: string;
+  keys: Key[];
   /** The simulator has seen everything that its people did. */
   isTallied: boolean;
   tickets: Map<string, Ticket>;
@@ -84,7 +96,7 @@ export type Vendor = {
   touched: Set<string>;
 };
 
-/** A unique word in a text that somebody has typed, and who may read it. */
+/** A unique word in a text that somebody has typed, or a fee's unique amount, and who may read it. */
 export type Marker = {
   author: Person;
   /** The person in whose name the author wrote. */
@@ -93,6 +105,10 @@ export type Marker = {
   typedInto: string;
   step: number;
   isInternal: boolean;
+  /** A fee or a text clause. Of a customer's people, only an owner may read it. */
+  isForOwner?: boolean;
+  /** Of a text about a site, and about no ticket. */
+  site?: string;
   /** Absent if the text is about no particular customer. */
   customers?: string[] | undefined;
   tickets: Ticket[];
@@ -109,6 +125,8 @@ export type World = {
   dir: string;
   operations: Map<string, Operation>;
   mailbox: Mailbox;
+  /** What the customers' webhooks have received, oldest first. */
+  webhookCalls: WebhookCall[];
   vendors: Vendor[];
   markers: Map<string, Marker>;
   /** The number of the current step. */
@@ -142,6 +160,7 @@ export const newVendor = (id: string): Vendor => ({
   customers: [],
   modules: [],
   gatewayKey: '',
+  keys: [],
   isTallied: true,
   tickets: new Map(),
   touched: new Set(),
