@@ -167,6 +167,10 @@ const inventedTerms = async (subject: Subject, contract: string): Promise<Fault[
   return promised.length === 0 ? [] : [{ rule: 'unknown', what, detail: `${contract}: ${promised}` }];
 };
 
+/** A duplicate goes along with the ticket into which it was merged. */
+const isRefiled = ({ refiledAs, mergedInto }: ListedTicket, listed: readonly ListedTicket[]): boolean =>
+  refiledAs !== undefined || listed.some((one) => one.no === mergedInto && isRefiled(one, listed));
+
 export const figureFaults = async (
   world: World,
   vendor: Vendor,
@@ -174,7 +178,7 @@ export const figureFaults = async (
 ): Promise<Fault[]> => {
   const faults: Fault[] = [];
   for (const customer of vendor.customers) {
-    const tickets = listed.filter((one) => one.customer === customer.id && !one.refiledAs);
+    const tickets = listed.filter((one) => one.customer === customer.id && !isRefiled(one, listed));
     const subject = { world, vendor, customer, tickets };
     const overview = await read<Overview>(subject, `/v1/customers/${customer.id}`);
     faults.push(...(await moneyFaults(subject)), ...(await countFaults(subject)));

@@ -17,6 +17,7 @@ export type ListedTicket = {
   requester: { name: string; email?: string };
   cc?: string[];
   refiledAs?: string;
+  mergedInto?: string;
   refiledFrom?: string;
 };
 

@@ -219,13 +219,15 @@ export const tallyPerson = async (
       key.hasEnded = true;
 };
 
-/** The tickets that were merged into it leave the customer with it. */
-export const tallyRefiling = ({ tickets }: Vendor, refiled: Ticket, successor: Ticket): void => {
-  for (const ticket of tickets.values())
-    if (withSuccessors(ticket).includes(refiled)) {
-      ticket.refiledAt ??= Date.now();
-      ticket.readdressedAt = Date.now();
-    }
+/** The tickets that were merged into it go along, and so do their addresses that are the new customer's. */
+export const tallyRefiling = ({ tickets, people }: Vendor, refiled: Ticket, successor: Ticket): void => {
+  const listed = people.filter(({ customer }) => customer === successor.customer);
+  for (const ticket of [...tickets.values()].filter((one) => withSuccessors(one).includes(refiled))) {
+    ticket.refiledAt ??= Date.now();
+    ticket.readdressedAt = Date.now();
+    if (ticket === refiled) continue;
+    for (const { email } of listed) if (ticket.addresses.has(email)) successor.addresses.add(email);
+  }
   refiled.successor = successor;
 };
 
