@@ -24,11 +24,9 @@ const openTickets = async ({ world, vendor }: Turn): Promise<{ no: string; custo
 
 export const mergeDuplicate: Draw = async (turn) => {
   const { dice, vendor } = turn;
-  const tickets = await openTickets(turn);
-  const duplicate = dice.pick(tickets);
-  const target = dice.pick(
-    tickets.filter((one) => one !== duplicate && one.customer === duplicate?.customer),
-  );
+  const byCustomer = Map.groupBy(await openTickets(turn), ({ customer }) => customer);
+  const [duplicate, ...others] = dice.pick([...byCustomer.values()].filter(({ length }) => length > 1)) ?? [];
+  const target = dice.pick(others);
   if (!duplicate || !target) return undefined;
   return request(founderOf(vendor), 'POST /v1/tickets/{no}/merge', { no: duplicate.no }, { into: target.no });
 };
@@ -38,7 +36,8 @@ export const refileToOtherCustomer: Draw = async (turn) => {
   const { dice, vendor } = turn;
   const merged = [...vendor.tickets.values()].filter(({ refiledAt }) => !refiledAt);
   const isTarget = (no: string): boolean => merged.some(({ successor }) => successor?.no === no);
-  const ticket = dice.weighted(await openTickets(turn), ({ no }) => (isTarget(no) ? 30 : 1));
+  const open = await openTickets(turn);
+  const ticket = dice.pick(dice.chance(20) ? open : open.filter(({ no }) => isTarget(no)));
   const customer = dice.pick(vendor.customers.filter(({ id }) => id !== ticket?.customer));
   const clerk = dice.pick(vendor.people.filter((one) => one.customer === customer?.id && !one.isErased));
   if (!ticket || !customer || !clerk) return undefined;
