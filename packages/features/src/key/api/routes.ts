@@ -12,7 +12,7 @@ import { route } from '@perennial/service-kit/route';
 import type { ApiKey } from '@perennial/store/ports';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
-import { auditPeriodField, auditPeriodOf } from '../../audit-grant/api/period.ts';
+import { auditPeriodField, auditPeriodOf } from '../../audit-grant/api/index.ts';
 import { apiKeySchema, createdApiKeySchema } from './responses.ts';
 
 const body = z

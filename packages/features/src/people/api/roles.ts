@@ -11,7 +11,7 @@ import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
-import { auditPeriodField, auditPeriodOf } from '../../audit-grant/api/period.ts';
+import { auditPeriodField, auditPeriodOf } from '../../audit-grant/api/index.ts';
 import { findPerson } from './find.ts';
 import { roleGrantSchema } from './responses.ts';
 

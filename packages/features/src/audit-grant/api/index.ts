@@ -1,0 +1,1 @@
+export { auditPeriodField, auditPeriodOf } from './period.ts';
