@@ -19,7 +19,6 @@ export const siteContactActions: readonly Action[] = [
   'lookup.read',
   'article.read',
   'article.vote',
-  'document.read',
   'release.read',
   'calendar.read',
   'contract.read',

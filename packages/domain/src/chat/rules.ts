@@ -86,5 +86,7 @@ export type Turn = {
   state: ChatState;
   /** Set if the transcript up to this turn is on a ticket. */
   delivered?: true;
+  /** Its replies show other tickets, so no transcript has it. */
+  showsTickets?: true;
   unfinished?: Unfinished | undefined;
 };

@@ -48,6 +48,7 @@ export type CustomerOrigin = {
   sites?: { id: string; name: string }[];
   /** Names and addresses are hashed here, so that an erased person is neither kept nor imported again. */
   contacts?: Contact[];
+  siteContacts?: { id: string; contacts?: Contact[] }[];
   owners?: (Contact & { id: string })[];
   contracts: ContractOrigin[];
 };

@@ -34,7 +34,6 @@ export const alertRepository = ({ rows }: Pick<StoreContext, 'rows'>): AlertRepo
     const _id = { $nin: episodes.map((one) => keyOf(tenant, one)) };
     const earlier = { tenant, site, fingerprint, _id, startedAt: { $lt: startedAt }, ...firing };
     await rows.alerts.updateMany(earlier, { $set: { endedAt: startedAt } });
-    // By the wall clock, which is the one that MongoDB expires rows by.
     const expiresAt = new Date(Date.now() + retentionMs);
     const writes = episodes.map((episode) => ({
       updateOne: {

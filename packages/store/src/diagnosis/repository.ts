@@ -6,6 +6,7 @@ import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
+import { atOwnSites } from '../core/reach.ts';
 import type { Session } from '../core/transaction.ts';
 
 export interface DiagnosisRepository {
@@ -29,7 +30,11 @@ export interface DiagnosisRepository {
 
 export const diagnosisRepository = ({ rows, transact, now }: StoreContext): DiagnosisRepository => {
   const scoped = ({ tenant, customer }: Scope) => ({ tenant, ...(customer !== undefined && { customer }) });
-  const one = (scope: Scope, id: string) => ({ _id: `${scope.tenant}/${id}`, ...scoped(scope) });
+  const one = (scope: Scope, id: string) => ({
+    _id: `${scope.tenant}/${id}`,
+    ...scoped(scope),
+    ...atOwnSites(scope, 'diagnosis.site'),
+  });
 
   const save = async (
     session: Session,

@@ -4,6 +4,7 @@ import { type Identifiers, outside, termsOf } from '@perennial/domain/erasure/te
 import type { Collections } from '../core/collections.ts';
 import { sha256 } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
+import { contactSignInId } from '../identity/clerks.ts';
 import { registerKey } from '../register/references.ts';
 import type { ErasureRow } from './row.ts';
 
@@ -18,9 +19,7 @@ export const subjectOf = async (rows: Collections, session: Session, row: Confir
   const pseudonym = pseudonymOf(row);
   const own = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) }, { session });
   const customer = own?.customer;
-  const signInIds = ownAddresses.emails.map(
-    (email) => `contact-${sha256(`${tenant}/${customer}/${email.toLowerCase()}`).slice(0, 12)}`,
-  );
+  const signInIds = ownAddresses.emails.map((email) => contactSignInId(tenant, customer ?? '', email));
   return {
     person,
     actorIds: [person, ...signInIds],

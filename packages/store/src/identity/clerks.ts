@@ -11,6 +11,10 @@ import { readSettings } from '../vendor/read-settings.ts';
 import { listedOwners } from './listed-owners.ts';
 import type { Clerk, ClerkRepository } from './port.ts';
 
+/** The actor id of a contact who signs in with a code and is not in the register of people. */
+export const contactSignInId = (tenant: string, customer: string, email: string): string =>
+  `contact-${sha256(`${tenant}/${customer}/${email.toLowerCase()}`).slice(0, 12)}`;
+
 /** Whether anybody with this address is staff, has another role, has lost access, or signs in with another address. */
 const isBarred = async (
   { rows, now }: StoreContext,
@@ -54,7 +58,7 @@ export const clerkRepository = (context: StoreContext): ClerkRepository => {
       const owners = listed.flat().map(({ id }) => id);
       if (await isBarred(context, tenant, email, owners)) return [];
       return senders.map(({ customer, person, name, phone, sites }): Clerk => {
-        const id = person ?? `contact-${sha256(`${tenant}/${customer}/${email}`).slice(0, 12)}`;
+        const id = person ?? contactSignInId(tenant, customer, email);
         return {
           tenant,
           customer,

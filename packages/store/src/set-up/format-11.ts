@@ -1,9 +1,10 @@
 /** The steps from any earlier format to format 11. Each can be repeated. */
 
-import { backfillKeyCreators } from '../key/backfill-creators.ts';
-import { listPlanSecrets } from '../upgrade/list-plan-secrets.ts';
 import type { StoreContext } from '../core/context.ts';
 import { withdrawStaffOnly } from '../credit/withdraw-staff-only.ts';
+import { renewPseudonyms } from '../erasure/renew-pseudonyms.ts';
+import { backfillKeyCreators } from '../key/backfill-creators.ts';
+import { listPlanSecrets } from '../upgrade/list-plan-secrets.ts';
 import { keepFormerDefaults } from './former-defaults.ts';
 
 export const migrateToFormat11 = async (context: StoreContext): Promise<void> => {
@@ -11,4 +12,5 @@ export const migrateToFormat11 = async (context: StoreContext): Promise<void> =>
   await withdrawStaffOnly(context);
   await listPlanSecrets(context);
   await backfillKeyCreators(context);
+  await renewPseudonyms(context);
 };

@@ -44,6 +44,7 @@ export interface TicketImportRepository {
   add(scope: Scope, writes: readonly ImportWrite[], importId: string): Promise<string[]>;
   /** The newest 200. */
   list(scope: Scope): Promise<ImportSummary[]>;
+  /** What a withdrawal would change. @throws DomainError `retention.onHold` if it would delete history under a legal hold. */
   content(scope: Scope, importId: string): Promise<ImportContent>;
   /** Frees these tickets' old IDs for another import, and deletes those that were imported as closed. One transaction. */
   withdraw(scope: Scope, importId: string, numbers: string[], reason: string): Promise<void>;

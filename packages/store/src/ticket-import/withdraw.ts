@@ -4,6 +4,7 @@ import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import { refuseOnHold } from '../retention/hold.ts';
 import { queueForIndex } from '../search/queue.ts';
 import { ticketKey } from '../ticket/row.ts';
 import type { ImportedTicketRow, ImportSummary, TicketImportRepository } from './port.ts';
@@ -77,6 +78,8 @@ export const withdrawals = ({
       })
       .toArray();
     const open = all.filter((one) => one.open).map(({ no }) => no);
+    // Before the withdrawal cancels any ticket.
+    if (open.length < all.length) await refuseOnHold(rows, tenant);
     const [referenced, actions] = await Promise.all([
       referencedTickets(rows, tenant),
       lastActions(rows, tenant, open),

@@ -61,7 +61,7 @@ const answerOffer = (words, headers) =>
   desk.send({
     from: owner.email,
     subject: `Re: ${subject}`,
-    text: `${words}\n\n> The fee is ¥63,000.`,
+    text: `${words}\n\n> The fee is ¥63,000. 整个系统宕机，全厂停工。`,
     headers,
   });
 
@@ -84,6 +84,7 @@ test.each([
   );
   const waiting = await answerOffer(`Can we talk about ${how}?`, headers);
   expect(waiting).toMatchObject({ outcome: 'triage', triage: { reason: 'otherMail' } });
+  expect([waiting.emergency, waiting.unsure]).toEqual([undefined, undefined]);
   const { ticket } = (await li.post(`/inbound/${waiting.id}/adopt`, { customer: 'acme' })).json;
   const again = await answerOffer('On Monday?', { References: `${reference} <${waiting.externalId}>` });
   expect(again).toMatchObject({ outcome: 'appended', ticket });

@@ -29,14 +29,13 @@ export const transcriptOf = ({ sender, locale, screen }: Chat, { at, said, befor
   // Indented, so that a user cannot forge another speaker's line.
   const line = (name: string, text: string) =>
     t('ticket.line', { name, text: text.replaceAll('\n', '\n    ') });
-  const lines = [...unsent.filter((turn) => at - turn.at < transcriptMs), { said, replies: [] }].flatMap(
-    (turn) => [
-      line(sender.name, turn.said),
-      ...turn.replies.map(({ text, articles = [] }) =>
-        line(t('ticket.assistant'), [text, ...articles.map(({ no, title }) => `${no} ${title}`)].join('\n')),
-      ),
-    ],
-  );
+  const recent = unsent.filter((turn) => at - turn.at < transcriptMs && !turn.showsTickets);
+  const lines = [...recent, { said, replies: [] }].flatMap((turn) => [
+    line(sender.name, turn.said),
+    ...turn.replies.map(({ text, articles = [] }) =>
+      line(t('ticket.assistant'), [text, ...articles.map(({ no, title }) => `${no} ${title}`)].join('\n')),
+    ),
+  ]);
   const head = [...(screen ? [t('ticket.screen', { screen }), ''] : []), t('ticket.transcript')];
   return [...head, lines.join('\n').slice(-maxTranscript).toWellFormed()].join('\n');
 };

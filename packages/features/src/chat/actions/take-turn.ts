@@ -102,6 +102,7 @@ export const takeTurn = async (
       state: move.state,
       unfinished: await trackUnfinished(deps, chat, taking, { loaded, move, action: begun.action }),
       ...(result?.kind === 'delivered' && { delivered: true }),
+      ...(result?.kind === 'statuses' && { showsTickets: true }),
     };
     if (await chats.add(scopeOf(chat), turn)) return turn;
   }

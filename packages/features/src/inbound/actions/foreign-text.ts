@@ -52,7 +52,7 @@ export const answersOtherMail = async (
 const introductionLines = 4;
 
 /** A quote without `>` runs to the end. Below one that is marked with `>`, the sender's answer stays. */
-const withoutQuotes = (text: string): string => {
+export const withoutQuotes = (text: string): string => {
   const lines = text.split('\n');
   const toTheEnd = introducedQuoteLines(lines);
   const marked = lines.map((line) => line.trimStart().startsWith('>'));

@@ -1,11 +1,19 @@
 /** Judges only what a message adds: its old subject and its quote may describe an outage that is known, or long over. */
+
 import { quotedLines } from '@perennial/channels/email/quotes';
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import { judgeOutage } from '@perennial/domain/inbound/urgency/judge';
+import { withoutQuotes } from './foreign-text.ts';
 import type { NewContent } from './new-content.ts';
 import type { Thread } from './thread.ts';
 
-const ownWords = (message: InboundMessage, { subject, added }: NewContent, { tickets }: Thread): string => {
+const ownWords = (
+  message: InboundMessage,
+  { subject, added }: NewContent,
+  { tickets, isOtherMail }: Thread,
+): string => {
+  // A quoted report lists past outages.
+  if (isOtherMail) return withoutQuotes(added);
   // An absence reply repeats our subject, and a stranger's reply was not compared with the ticket.
   if (
     message.automatic === 'auto-reply' ||

@@ -109,7 +109,7 @@ export const lookUp = async (reading: Reading, typed: string, limit: number): Pr
     findCheckSets(reading, query),
     findReleases(reading),
     findNotice(reading, text),
-    ...(reading.scope.customer === undefined
+    ...(reading.scope.customer === undefined || !may(reading.scope, 'document.read')
       ? []
       : hooks.flatMap((one) => one.sharedEntries?.(reading, text) ?? [])),
   ]);

@@ -1,8 +1,11 @@
 /** Rows that are to be written to a register. */
+
 import type { FieldFault } from '@perennial/domain/errors';
 import { memberOf } from '@perennial/domain/input/salvage';
+import { roleCode } from '@perennial/domain/register/roles';
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { customerRoles } from '@perennial/domain/scope/rules';
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
@@ -31,6 +34,26 @@ const duplicates = (rows: readonly unknown[], at: At): FieldFault[] => {
         ...withZh(msg('register.duplicate', { id, place: at(before) })),
       },
     ];
+  });
+};
+
+const domainOf = (row: unknown): string | undefined =>
+  String(memberOf(memberOf(row, 'contacts'), 'email') ?? '')
+    .toLowerCase()
+    .split('@')[1];
+
+/** A person without a customer is staff and reads internal notes, so a forgotten cell must not make one. */
+const customersAsStaff = (rows: readonly unknown[], at: At): FieldFault[] => {
+  const domains = new Set(rows.flatMap((row) => (memberOf(row, 'customer') && domainOf(row)) || []));
+  return rows.flatMap((row, i) => {
+    const roles = [memberOf(row, 'roles') ?? []].flat().map((role) => roleCode(String(role)));
+    const isDoubtful =
+      roles.length === 0
+        ? domains.has(domainOf(row) ?? '')
+        : roles.some((role) => customerRoles.some((one) => one === role));
+    return isDoubtful && !memberOf(row, 'customer')
+      ? { path: `${at(i)}/customer`, code: 'required', ...withZh(msg('register.customerOrStaff')) }
+      : [];
   });
 };
 
@@ -64,6 +87,7 @@ export const checkRows = async <N extends RegisterName>(
     ...faults,
     ...errors,
     ...duplicates(rows, at),
+    ...(name === 'people' ? customersAsStaff(rows, at) : []),
     ...callableFaults(name, scope.tenant, rows, at, open),
     ...placed(await registers.faults(scope, name, rows), at),
   ];

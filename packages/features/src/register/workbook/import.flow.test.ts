@@ -456,3 +456,35 @@ test('a column subscribes contacts, of whom there may be more than twenty', asyn
   }
   expect((await send(file('也许'))).status).toBe(422);
 });
+
+test('a contact who stands only beside one plant is that plant’s contact, also in a second import', async () => {
+  const file = `客户名称,站点,联系人,邮箱
+瑞康医疗,苏州厂,王芳,wang@rk.example
+瑞康医疗,成都厂,刘洋,liu@rk.example
+瑞康医疗,苏州厂,陈静,chen@rk.example
+瑞康医疗,成都厂,陈静,chen@rk.example`;
+  const sitesOf = async (name) =>
+    (await store.senders.find('north', 'email', `${name}@rk.example`)).senders.map(({ sites }) => sites);
+  for (const outcome of ['created', 'unchanged']) {
+    const { customer } = await load(file);
+    expect(customer.outcome).toBe(outcome);
+    expect(await Promise.all(['wang', 'liu', 'chen'].map(sitesOf))).toEqual([
+      [[`${customer.id}-site-1`]],
+      [[`${customer.id}-site-2`]],
+      [undefined],
+    ]);
+  }
+  await load('客户名称,站点,联系人,邮箱\n瑞康医疗,苏州厂,王芳,wang@rk.example');
+  expect((await sitesOf('wang'))[0]).toHaveLength(1);
+});
+
+test.each([
+  ['their role', { roles: ['customer'] }],
+  ['their address', { contacts: { email: 'lin@acme.example' } }],
+])('a person who is a customer’s by %s does not become staff', async (_, more) => {
+  const colleague = { id: 'chen', name: 'Chen', customer: 'acme', contacts: { email: 'chen@acme.example' } };
+  const { json } = await world.as('lead', 'PUT', '/v1/registers/people', {
+    body: { rows: [colleague, { id: 'lin', name: 'Lin', ...more }] },
+  });
+  expect(json.errors).toMatchObject([{ path: '/rows/1/customer', messageCode: 'register.customerOrStaff' }]);
+});

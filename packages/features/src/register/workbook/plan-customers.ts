@@ -10,7 +10,7 @@ import type { ImportedCustomer } from '../api/responses.ts';
 import type { CustomerOrigin } from '../records.ts';
 import { bothAre, isSame, pairUp } from './compare.ts';
 import { planContracts } from './plan-contracts.ts';
-import { hashed, planContacts, planOwners } from './plan-people.ts';
+import { hashed, isOfSites, planContacts, planOwners, planSiteContacts } from './plan-people.ts';
 import { planSites } from './plan-sites.ts';
 import { type CustomerEntry, isCorrection, mergeFields, type Planning } from './planning.ts';
 import { isShortName } from './similar-names.ts';
@@ -34,7 +34,9 @@ const resembles = (
     ),
     contracts.some(({ number }) => origin.contracts.some((one) => bothAre(one.number, number))),
   ].filter(Boolean).length;
-  const known = [...(origin.contacts ?? []), ...(origin.owners ?? [])];
+  const known = [origin, ...(origin.siteContacts ?? []), { contacts: origin.owners }].flatMap(
+    (one) => one.contacts ?? [],
+  );
   const sharesContact = () =>
     contacts
       .map(({ contact }) => hashed(contact))
@@ -128,7 +130,12 @@ const planCustomer = async (
     { base: { ...current, ...origin.fields }, file, current },
     () => entry.cell,
   );
-  const contacts = planContacts(planning, entry, old?.contacts ?? [], origin);
+  const listed = entry.contacts.filter(({ isListed }) => isListed);
+  const ofSites = listed.filter((one) =>
+    isOfSites(one, entry, old?.contacts ?? [], planning.sites.get(id) ?? []),
+  );
+  const ofCustomer = listed.filter((one) => !ofSites.includes(one));
+  const contacts = planContacts(planning, ofCustomer, old?.contacts ?? [], origin);
   const parsed = customerRow.safeParse(
     { ...(old ?? { id, notificationsHeld: true }), ...taken, contacts },
     { reportInput: true },
@@ -142,6 +149,7 @@ const planCustomer = async (
   origin.fields = { name: base.name, tier: base.tier ?? row.tier, locale: base.locale ?? row.locale };
   if (!isSame(old, row)) changes.customers.push({ row, old });
   const sites = planSites(planning, entry, row, old?.name ?? row.name, origin);
+  planSiteContacts(planning, ofSites, sites, origin);
   const owners = planOwners(planning, entry, row, origin);
   const contracts = await planContracts(planning, entry, row, sites, origin);
   const isChanged = countOf(planning) > before;
@@ -153,7 +161,7 @@ const planCustomer = async (
     outcome: !old ? 'created' : isChanged ? 'updated' : 'unchanged',
     held: row.notificationsHeld === true,
     sites: namesOf(sites.values()),
-    contacts: namesOf(contacts),
+    contacts: namesOf([...contacts, ...ofSites.map(({ contact }) => contact)]),
     owners: namesOf(owners),
     contracts,
   };

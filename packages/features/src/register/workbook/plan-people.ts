@@ -1,10 +1,13 @@
 /** Merges a workbook's contacts into the customer's, and adds its owners to the register of people. */
-import { type Customer, type Person, personRow } from '@perennial/domain/register/schema';
+
+import { type Customer, type Person, personRow, type Site } from '@perennial/domain/register/schema';
 import { msg } from '@perennial/messages/message';
 import { sha256 } from '@perennial/store/core/hash';
+import { nameKey } from '../../ticket-import/actions/directory.ts';
 import type { Contact, CustomerOrigin } from '../records.ts';
 import { bothAre, isSame, pairUp } from './compare.ts';
 import { type CustomerEntry, mergeFields, type Planning } from './planning.ts';
+import { siteNamesIn } from './read.ts';
 import type { ContactEntry } from './read-contacts.ts';
 
 const ownerRole = 'customer-owner';
@@ -56,11 +59,10 @@ const mergeContact = (
 
 export const planContacts = (
   planning: Planning,
-  entry: CustomerEntry,
+  listed: ContactEntry[],
   stored: Contact[],
-  origin: CustomerOrigin,
+  origin: Pick<CustomerOrigin, 'contacts'>,
 ): Contact[] => {
-  const listed = entry.contacts.filter(({ isListed }) => isListed);
   const bases = withBases(listed, origin.contacts ?? []);
   const currents = pairUp(
     listed,
@@ -78,6 +80,54 @@ export const planContacts = (
     else origin.contacts = [...(origin.contacts ?? []), merged.base];
   }
   return contacts;
+};
+
+const sitesOf = ({ rows }: ContactEntry): string[] => rows.flatMap(siteNamesIn).map(nameKey);
+
+/**
+ * Whether the workbook names a contact only beside some of the customer's sites. They then read only those, unless
+ * the customer lists them already.
+ */
+export const isOfSites = (
+  one: ContactEntry,
+  entry: CustomerEntry,
+  stored: Contact[],
+  sites: Site[],
+): boolean => {
+  const all = [
+    ...entry.rows.flatMap(siteNamesIn),
+    ...sites.flatMap(({ name, contacts }) => (contacts?.length ? name : [])),
+  ];
+  const isListed = stored.some((contact) =>
+    samePerson.some((test) => test(hashed(one.contact), hashed(contact))),
+  );
+  const isAtSite = sites.some(({ contacts }) =>
+    contacts?.some(({ email }) => bothAre(email?.toLowerCase(), one.contact.email)),
+  );
+  return (
+    !one.isOwner &&
+    !isListed &&
+    one.rows.every((row) => siteNamesIn(row).length > 0) &&
+    (isAtSite || all.some((name) => !sitesOf(one).includes(nameKey(name))))
+  );
+};
+
+export const planSiteContacts = (
+  planning: Planning,
+  listed: ContactEntry[],
+  sites: Map<string, Site>,
+  origin: CustomerOrigin,
+): void => {
+  for (const [key, site] of sites) {
+    const own = listed.filter((one) => sitesOf(one).includes(key));
+    if (own.length === 0) continue;
+    const bases = origin.siteContacts?.find(({ id }) => id === site.id) ?? { id: site.id };
+    const row = { ...site, contacts: planContacts(planning, own, site.contacts ?? [], bases) };
+    origin.siteContacts = [...new Set([...(origin.siteContacts ?? []), bases])];
+    const change = planning.changes.sites.find((one) => one.row.id === site.id);
+    if (change) change.row = row;
+    else if (!isSame(site, row)) planning.changes.sites.push({ row, old: site });
+  }
 };
 
 const isOwner = ({ roles, deactivatedAt }: Person): boolean => roles.includes(ownerRole) && !deactivatedAt;

@@ -9,8 +9,14 @@ import type { Column } from './columns.ts';
 import type { Findings } from './findings.ts';
 import type { Row } from './read.ts';
 
-/** `isListed`: named as a contact, not only as the owner. */
-export type ContactEntry = { contact: Contact; cell: string; isOwner: boolean; isListed: boolean };
+/** `isListed`: named as a contact, not only as the owner. `rows` are those that name them as a contact. */
+export type ContactEntry = {
+  contact: Contact;
+  cell: string;
+  isOwner: boolean;
+  isListed: boolean;
+  rows: Row[];
+};
 
 const ownerRole =
   /^((客户|甲方|企业)?负责人|(授权)?签[署字约]人|老板|总经理|(customer.)?owner|signer|是|yes|y|true|√|✓)$/i;
@@ -53,8 +59,12 @@ export const readContacts = (rows: Row[], findings: Findings): ContactEntry[] =>
     const isOwner = [row.values.role, row.values.owner].some((text) => ownerRole.test(text ?? ''));
     const known = entries.find((one) => isOnePerson(one.contact, contact));
     if (known)
-      Object.assign(known, { contact: { ...contact, ...known.contact }, isOwner: known.isOwner || isOwner });
-    else entries.push({ contact, cell: row.cell('contact', 'email'), isOwner, isListed: true });
+      Object.assign(known, {
+        contact: { ...contact, ...known.contact },
+        isOwner: known.isOwner || isOwner,
+        rows: [...known.rows, row],
+      });
+    else entries.push({ contact, cell: row.cell('contact', 'email'), isOwner, isListed: true, rows: [row] });
   }
   for (const row of rows) {
     const isTick = /^(是|否|yes|no|y|n|true|false|√|✓|×)$/i.test(row.values.owner ?? '');
@@ -64,7 +74,7 @@ export const readContacts = (rows: Row[], findings: Findings): ContactEntry[] =>
     const [known, namesake] = entries.filter((one) => isOnePerson(one.contact, contact));
     if (namesake) findings.fail(cell, msg('workbook.whichOwner', { name: contact.name }), 'ambiguous');
     else if (known) Object.assign(known, { contact: { ...contact, ...known.contact }, isOwner: true });
-    else entries.push({ contact, cell, isOwner: true, isListed: false });
+    else entries.push({ contact, cell, isOwner: true, isListed: false, rows: [] });
   }
   return entries;
 };

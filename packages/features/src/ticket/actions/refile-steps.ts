@@ -1,4 +1,5 @@
 /** Copies a refiled ticket's steps, messages and duplicates to its replacement. Every command is idempotent. */
+
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { invalidField } from '@perennial/domain/errors';
 import type { Actor, Scope } from '@perennial/domain/scope/rules';
@@ -9,6 +10,7 @@ import { type CommandName, isUnresolved, messageChannels } from '@perennial/doma
 import type { RefileBody } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
 import { contextMessages } from '@perennial/messages/ticket-context';
+import type { Locale } from '@perennial/messages/translate';
 import { everyItem } from '@perennial/store/every-item';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { Store } from '../../store.ts';
@@ -58,6 +60,9 @@ const messageOf = (event: TicketEvent): CommandBodies['messages'] => ({
   attachments: attachmentsOf(event),
 });
 
+const localeOf = async ({ deps, scope }: Refiling, { customer }: TicketRecord): Promise<Locale> =>
+  (await deps.store.registers.get(scope, 'customers', customer))?.locale ?? 'zh-CN';
+
 const channelOf = (name: unknown): (typeof messageChannels)[number] =>
   messageChannels.find((one) => one === name) ?? 'email';
 
@@ -104,6 +109,13 @@ const takeAlong = async (
           attachments: message.attachments,
           visibility: 'internal',
         });
+  if (!isTheirs) {
+    const text = contextMessages(await localeOf(refiling, ticket))('refile.stranger', {
+      no,
+      name: requester.name,
+    });
+    await give('updates', stepOf('stranger'), { text, visibility: 'internal' });
+  }
   for (const event of await eventsOf(refiling, no)) {
     if (event.kind === 'opened') {
       const [text, attachments] = [`${title}\n\n${description}`, await filesOf(deps.store, scope, duplicate)];
@@ -154,8 +166,7 @@ export const copySteps = async (
     } else if (kind === 'merged') {
       await takeAlong(refiling, ticket, event, give);
     } else if (event === standingAnswer(old, events) && current.next.includes('answer')) {
-      const { locale = 'zh-CN' } =
-        (await deps.store.registers.get(scope, 'customers', ticket.customer)) ?? {};
+      const locale = await localeOf(refiling, ticket);
       await give(
         'answer',
         event,

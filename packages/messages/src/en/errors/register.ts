@@ -2,6 +2,8 @@ export const register = {
   'register.importInterrupted':
     'The import failed after its first {stored} rows were stored. {cause} Import the same file again to complete it.',
   'register.changedDuringImport': '{register}/{id} was changed during the import. Import the file again.',
+  'register.customerOrStaff':
+    'By their role or address this person belongs to a customer, but none is given. Give the customer, or a staff role if they are your colleague.',
   'register.unknownReference': '{id} does not exist in {register}. Add it first.',
   'register.unknownReferences': 'Some rows refer to records that do not exist.',
   'register.cellNotJson': 'The cell is not valid JSON: {detail}',

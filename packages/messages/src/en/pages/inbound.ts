@@ -118,7 +118,7 @@ export const inbound = {
   'reason.maybeOutage': 'Check its urgency',
   'reason.otherMail': 'Reply to a mail that was about no ticket',
   'why.otherMail':
-    "It may repeat a fee or a report that is not for all of the sender's colleagues. A ticket gets neither its subject nor its quote.",
+    "A ticket would show the sender's own words to their colleagues, without the subject and the quote. If those words are about money, answer from your own mail and dismiss this.",
   'reason.otherCustomer': "Reply to another customer's ticket",
   'why.otherCustomer':
     "The sender is not on this ticket. A new ticket would show its title to the sender's colleagues.",

@@ -44,6 +44,8 @@ export const ticketContext = {
     'Leave out anything about another customer. Without the first response, it is owed again.',
   'refile.reason': 'The ticket was filed incorrectly, and has been opened again under another number.',
   'refile.answered': 'This request has already been answered.',
+  'refile.stranger':
+    'The duplicate {no} was reported by {name}, who is not listed for this customer and can no longer read it. If it was the other customer’s own request, open a new ticket for them.',
   'refile.as': 'Opened again as',
   'refile.from': 'Replaces',
   'level': 'This ticket will be a {level}.',

@@ -4,6 +4,8 @@ import type { Translation } from '../../translate.ts';
 export const register = {
   'register.importInterrupted': '导入在保存前 {stored} 行后中断。{cause}请重新导入同一文件以完成导入。',
   'register.changedDuringImport': '{register}/{id} 在导入期间被修改，请重新导入。',
+  'register.customerOrStaff':
+    '从角色或邮箱看，此人属于客户方，但未填写客户。请填写客户；如为我方同事，请填写我方角色。',
   'register.unknownReference': '主数据 {register} 中没有 {id}，请先新增。',
   'register.unknownReferences': '部分行引用了不存在的记录。',
   'register.cellNotJson': '单元格内容不是有效的 JSON：{detail}',

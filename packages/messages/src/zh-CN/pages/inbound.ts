@@ -118,7 +118,8 @@ export const inbound = {
   'reason.afterClosing': '回复已结束的工单',
   'reason.maybeOutage': '待核实紧急程度',
   'reason.otherMail': '回复的不是工单邮件',
-  'why.otherMail': '原邮件可能含有费用或报告，不宜让发件人的所有同事看到。转为工单时不会带入主题和引用内容。',
+  'why.otherMail':
+    '转为工单后，发件人的同事都能看到其回复（不含主题和引文）。若回复涉及价格，请用个人邮箱答复，并忽略此消息。',
   'reason.otherCustomer': '回复其他客户的工单',
   'why.otherCustomer': '发件人不是该工单的相关人员。如据此新建工单，其同事将看到原工单的标题。',
   'why.afterClosing': '工单已结束，这条消息可能只是致谢或回执。',

@@ -46,6 +46,8 @@ export const ticketContext = {
   'refile.messagesHint': '请勿勾选涉及其他客户的内容。不带首次响应的，新工单须重新响应。',
   'refile.reason': '本工单登记有误，已另行建单处理。',
   'refile.answered': '该问题此前已答复。',
+  'refile.stranger':
+    '重复工单 {no} 的报告人{name}不是本客户的登记人员，现已无法查看该工单。如果这是原客户自己的报障，请为其另行建单。',
   'refile.as': '已重新建单：',
   'refile.from': '原工单：',
   'level': '提交后级别为 {level}。',

@@ -102,10 +102,14 @@ export const ContractPage = () => {
       <Grid gap="xl">
         <Grid.Col span={{ base: 12, lg: 7 }}>
           <Stack>
-            <Title order={2} size="h5">
-              {t('contract.entitlements')}
-            </Title>
-            <EntitlementTable id={id} />
+            {can('entitlement.read') ? (
+              <>
+                <Title order={2} size="h5">
+                  {t('contract.entitlements')}
+                </Title>
+                <EntitlementTable id={id} />
+              </>
+            ) : null}
             {can('contract.write') && contract.unentered?.length ? (
               <div>
                 <EnterTerms

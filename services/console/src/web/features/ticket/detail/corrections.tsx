@@ -119,7 +119,7 @@ export const RefileForm = ({ ticket, onClose }: Props) => {
       name: `message${seq}`,
       label: isFirst ? s('field.description') : t(`ticketEvent.${kind}`),
       hint: [oneLine(text, 300), ...files].join(' · '),
-      initially: isFirst ? 'true' : '',
+      initially: isFirst || kind === 'resolved' ? 'true' : '',
       optional,
     };
   };
