@@ -125,6 +125,16 @@ test('a person gets the transcript, the assistant falls silent, and only public 
   expect((await chat.read()).withPerson).toBe(false);
 });
 
+test('a transcript has nothing of the tickets that the user looked up', async () => {
+  const other = await desk.acme.open({ title: 'Recall of lot 7' });
+  const chat = await aChat();
+  expect((await chat.post({ choice: 'status' })).text).toContain('Recall of lot 7');
+  const { ticket: no } = await chat.say('talk to a human');
+  expect(no).not.toBe(other);
+  expect((await ticket(no)).description).not.toContain('Recall of lot 7');
+  await desk.li.post(`/tickets/${other}/cancel`, { reason: 'Done' });
+});
+
 test('an agent’s reply to a ticket of the chat makes the next message an answer to it', async () => {
   const chat = await aChat({ sub: 'returns', module: 'quality' });
   for (const text of ['1', 'It hangs']) await chat.say(text);
