@@ -24,8 +24,8 @@ test('a grant in force lets its person in', () => {
 });
 
 test.each<[string, Partial<AuditGrant>, RegExp]>([
-  ['of another person', { person: 'other' }, /An auditor needs an active grant\./],
-  ['of another vendor', { tenant: 'south' }, /An auditor needs an active grant\./],
+  ['of another person', { person: 'other' }, /You have no audit period yet\./],
+  ['of another vendor', { tenant: 'south' }, /You have no audit period yet\./],
   ['that has expired', { expiresAt: now }, /has expired/],
   ['that was revoked', { revokedAt: now - 1 }, /was revoked/],
 ])('a grant %s does not, and the refusal says how to get one', (_, over, why) => {
@@ -37,7 +37,7 @@ test.each<[string, Partial<AuditGrant>, RegExp]>([
 test('none at all is refused', () => {
   expect(judgeAuditor([], asked, now)).toEqual({
     refusal: expect.objectContaining({
-      message: expect.stringMatching(/An auditor needs an active grant\./),
+      message: expect.stringMatching(/You have no audit period yet\./),
     }),
   });
 });

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { february, openFebruary } from '../testing/february.ts';
+import { chooseSettings } from '../testing/settings.ts';
 import { stepJobs } from '../testing/step-jobs.ts';
 import { notifyOwner } from './actions/notify.ts';
 import { followPaper } from './actions/withdraw.ts';
@@ -198,8 +199,10 @@ test('the vendor can record a back-dated price as agreed, but cannot take back a
   const own = await openFebruary();
   onTestFinished(own.close);
   await own.answeredAfter(90);
+  await chooseSettings(own.store, { confirmByMail: false });
   const record = (file) => own.post('contracts?reason=phone&effectiveFrom=2026-02-15&agreed=true', file);
   expect((await record(withFee(130_000))).created).toBe(false);
+  await chooseSettings(own.store, { confirmByMail: true });
   expect((await record(withFee(130_000, { credits: undefined }))).created).toBe(false);
   expect((await record(withFee(130_000))).created).toBe(true);
   expect((await own.get('contracts/feb/amendments')).items).toMatchObject([

@@ -115,6 +115,8 @@ test('a new rule reads the message and whole words; an older one keeps its match
   const old = await world.store.ticketRules.create(world.scopeOf('lead'), {
     ...rule,
     name: 'Old',
+    subject: 'ticket',
+    wholeWords: false,
     active: true,
     openedAt: now(),
   });

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { noteBreach } from '../testing/breach.ts';
+import { chooseSettings } from '../testing/settings.ts';
 import { aBody, aContract } from '../testing/tenant.ts';
 import { type Call, type Caller, morning, openWorld, type World } from '../testing/world.ts';
 
@@ -10,6 +11,7 @@ const due = morning + hour;
 let world: World;
 beforeAll(async () => {
   world = await openWorld();
+  await chooseSettings(world.store, { feeVisibleTo: 'everybody' });
   await world.store.contracts.put(
     world.scopeOf('lead'),
     aContract('acme', {

@@ -15,6 +15,7 @@ import { stepYear } from '../contract-year/actions/step.ts';
 import { annualFigures, differencesOf, quarterlyFigures } from '../correction/rules/differences.ts';
 import { measureHealth } from '../customer/queries/health.ts';
 import { february, openFebruary } from '../testing/february.ts';
+import { chooseSettings } from '../testing/settings.ts';
 import { aBody } from '../testing/tenant.ts';
 import { withdrawnImport } from '../ticket-import/testing/withdrawn-import.ts';
 
@@ -213,6 +214,7 @@ test('the CLI enters, shows and replaces it', async () => {
   await run('--paid 86450 --used reports=1 --delivered drill=2026-06-10@cli');
   expect((await run('--lang zh-CN')).out).toMatch(/2026-12-30.*864\.50.*期初已用额度.*cli（2026-06-10）/s);
   expect((await run('--used reports')).err).toContain('training=2');
+  await chooseSettings(t.store, { optionalReasons: false });
   expect((await run('--replace')).err).toContain('--reason');
   expect((await run('--replace --reason mistake')).out).toBe('Records begin on: 2026-12-30\n');
 });

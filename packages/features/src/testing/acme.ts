@@ -14,6 +14,7 @@ import { seedFeatures } from './access-cases.ts';
 import { noteBreach } from './breach.ts';
 import { contractYaml, officeYaml } from './files.ts';
 import { openUpgrade } from './open-upgrade.ts';
+import { chooseSettings } from './settings.ts';
 import { aBody, aContract } from './tenant.ts';
 import { morning, type World } from './world.ts';
 
@@ -43,10 +44,7 @@ const upgrade = 'U-7000';
 /** The contract is `acme-secret`, the change `c-secret`, the site `acme-only`, the calendar `cn-office`, the person `acme.person`, the provider `acme-idp`, the webhook `acme-hook`. */
 export const seedAcme = async (world: World, word: string): Promise<Acme> => {
   // Otherwise the routes of money would refuse a customer's key before they look at the record.
-  await world.store.identity.vendors.changeSettings(world.scopeOf('lead'), {
-    feeVisibleTo: 'everybody',
-    reason: 'test',
-  });
+  await chooseSettings(world.store, { feeVisibleTo: 'everybody' });
   const credits = { clauses: [{ id: 'late', on: {}, amount: { fixed: 20_000 } }] };
   await world.store.contracts.put(world.scopeOf('lead'), aContract('acme', { credits }), {
     reason: 'as agreed',

@@ -7,7 +7,14 @@ const terms = termsOf({ names: ['王芳'], emails: ['wang@acme.example'], phones
 const swept = (user: object, said = 'Hello') =>
   treatmentsOf(recordTypes).chatTurns.sweep(
     { turn: { user, said } },
-    { person: 'wang-fang', terms, pseudonym: 'Erased 1', ownAddresses: terms, decide: () => 'text' },
+    {
+      person: 'wang-fang',
+      actorIds: ['wang-fang'],
+      terms,
+      pseudonym: 'Erased 1',
+      ownAddresses: terms,
+      decide: () => 'text',
+    },
   );
 
 test('erasure deletes the person’s turns on every surface, and takes a ticked name out of other people’s', () => {

@@ -1,4 +1,5 @@
 /** How the person got in: logins with passkeys and linked identities, sessions, links and unanswered challenges go; roles, keys and audit grants end. */
+import { endsWith } from '@perennial/domain/access/keys';
 import { isPending } from '@perennial/domain/people/roles';
 import type { Entry } from '../audit/entry.ts';
 import { changedEntry } from './entry.ts';
@@ -69,7 +70,7 @@ const endKeys = async ({ rows, session, row, now }: Work): Promise<Entry[]> => {
   const { tenant, person } = row;
   const found = await rows.keys.find({ tenant }, { session }).toArray();
   const entries: Entry[] = [];
-  for (const { _id, key } of found.filter((one) => one.key.person === person)) {
+  for (const { _id, key } of found.filter((one) => endsWith(one.key, person))) {
     if (key.revokedAt !== undefined) continue;
     const ended = { ...key, revokedAt: now };
     await rows.keys.replaceOne({ _id }, { tenant, key: ended }, { session });

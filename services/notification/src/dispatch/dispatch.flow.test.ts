@@ -1,10 +1,12 @@
 /** Events become deliveries and deliveries become letters, with the real store in between. */
+
 import { randomBytes } from 'node:crypto';
 import { type Channel, DeliveryFailed, type Message } from '@perennial/channels/port';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
+import { chooseSettings } from '@perennial/features/testing/settings';
 import { createLogger } from '@perennial/service-kit/logger';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { demoContracts, demoRegisters } from '@perennial/testkit/flow/demo-data';
@@ -44,6 +46,7 @@ const deps = (over: Partial<DispatchDeps> = {}): DispatchDeps => ({
 beforeAll(async () => {
   store = openStore({ uri: freshDatabase(), masterKey: randomBytes(32) });
   await store.ensureIndexes();
+  await chooseSettings(store, { mailEveryStep: true }, scope.tenant);
   const rows = demoRegisters('http://localhost:4100');
   await store.registers.put(scope, 'customers', rows.customers, undefined);
   await store.registers.put(scope, 'people', rows.people, undefined);

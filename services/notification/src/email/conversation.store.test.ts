@@ -66,7 +66,10 @@ test.each([
   ['clock-warning', 'internal', 'internal note'],
 ])('a mail to staff about %s has their %s token, and no customer in Cc', async (event, visibility, hint) => {
   const address = 'li@acme.example';
-  const { token, text, cc } = await compose(message(event, 'watchers', address));
+  const { token, text, cc } = await compose({
+    ...message(event, 'watchers', address),
+    ...(visibility === 'public' && { takesPublicReply: true }),
+  });
   expect([token, cc]).toEqual([replyToken(master, tenant, no, { address, visibility }), undefined]);
   expect(text).toContain(hint);
 });

@@ -5,6 +5,7 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
+import { chooseSettings } from '@perennial/features/testing/settings';
 import { expandNotice } from '@perennial/features/ticket/notices/expand';
 import { noticeRowOf } from '@perennial/store/ticket/write-events';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
@@ -18,6 +19,7 @@ let store: Store;
 beforeAll(async () => {
   store = openStore({ uri: freshDatabase(), masterKey: randomBytes(32) });
   await store.ensureIndexes();
+  await chooseSettings(store, { mailEveryStep: true }, scope.tenant);
   const people = ['ann', 'boss'].map((id) =>
     registers.people.parse({
       id,

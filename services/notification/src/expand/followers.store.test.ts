@@ -29,7 +29,7 @@ beforeAll(async () => {
       registers.customers.parse({
         id: 'migrating',
         name: 'Migrating',
-        contacts: [{ name: 'User', email: 'user@m.example' }],
+        contacts: [{ name: 'User', email: 'user@m.example', subscribed: true }],
       }),
     ],
     undefined,

@@ -17,10 +17,18 @@ export const directLink = (stream: Duplex): Link => ({
 export const needsVerifiedTls = (url: string, link: Link | undefined): boolean =>
   link?.isPublic === true && !/[?&]ssl(-?mode)?=[^&#]/.test(url);
 
+const options = {
+  postgres: { plain: 'sslmode=disable', unverified: 'sslmode=no-verify' },
+  mysql: { plain: 'ssl-mode=DISABLED', unverified: 'ssl-mode=REQUIRED' },
+};
+
 /** Says why TLS was demanded and what to do. Any other error is returned as it is. */
 export const explainTlsFailure = (error: unknown, engine: 'postgres' | 'mysql'): unknown => {
   const text = error instanceof Error ? error.message : '';
   // Neither driver has an error code that tells these causes from a broken connection.
-  if (/does not support (SSL|secure) connection/.test(text)) return setupFault(msg('link.noTls', { engine }));
-  return /certificate/.test(text) ? setupFault(msg('link.unverified', { engine })) : error;
+  if (/does not support (SSL|secure) connection/.test(text))
+    return setupFault(msg('link.noTls', { option: options[engine].plain }));
+  return /certificate/.test(text)
+    ? setupFault(msg('link.unverified', { option: options[engine].unverified }))
+    : error;
 };

@@ -1,4 +1,5 @@
 /** A contract year from its tickets to next year's contract, with real signatures. The worker's part is played by its use case. */
+
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { folderWith } from '@perennial/cli/testing/files';
@@ -8,6 +9,7 @@ import { textHash } from '@perennial/domain/hash/text';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { yearDelivery } from '../../contract-year/queries/delivered.ts';
 import { openPreventive } from '../../testing/preventive.ts';
+import { chooseSettings } from '../../testing/settings.ts';
 import { aBody, aContract } from '../../testing/tenant.ts';
 import { followAnnualReview } from '../actions/follow.ts';
 import { reportOf } from '../rules.ts';
@@ -16,6 +18,7 @@ const [hour, year] = [3_600_000, 'acme-2026.2025'];
 let [t, served, folder] = [];
 beforeAll(async () => {
   t = await openPreventive();
+  await chooseSettings(t.store, { confirmByMail: false });
   const input = `summary: A quiet year
 plan: [{ what: Add an index, owner: ann, dueOn: 2026-06-01 }]
 options: [{ name: Faster, targetPercent: 25, feeChangePct: 10 }]`;

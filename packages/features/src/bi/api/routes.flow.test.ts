@@ -7,6 +7,7 @@ import { personRow } from '@perennial/domain/register/schema';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { queryRunner } from '../../check-set/actions/run-queries.ts';
 import { openPreventive } from '../../testing/preventive.ts';
+import { chooseSettings } from '../../testing/settings.ts';
 import { aSiteAgent } from '../../testing/site-agents.ts';
 import { deliverIfDue } from '../actions/deliver.ts';
 import { readableMetrics } from '../actions/readers.ts';
@@ -87,6 +88,7 @@ test('a mapping is refused at its line with the cause, and only a change makes a
   ).toContain('No site has product epr');
   const changed = `${yaml()}nearExpiryDays: 90\n`;
   expect((await put(changed, '?dryRun=true')).json.version).toBe(2);
+  await chooseSettings(t.store, { optionalReasons: false });
   expect((await put(changed)).status).toBe(422);
   await put(changed, '?reason=shorter');
   const { items } = (await t.say('ann', 'GET', '/v1/metric-mappings/erp/versions')).json;

@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monitoringOf } from '../../health-check/actions/evidence.ts';
 import { judgeAvailability, judgeResponseTime } from '../../health-check/rules/judge.ts';
+import { chooseSettings } from '../../testing/settings.ts';
 import { storedTicket } from '../../testing/stored-ticket.ts';
 import { aContract } from '../../testing/tenant.ts';
 import { morning, openWorld, type World } from '../../testing/world.ts';
@@ -408,6 +409,7 @@ test('a missed target proposes a credit once, which late results can void; custo
   expect(await credits('.xxxxx....')).toEqual([['uptime', 'proposed', 530]]);
   expect(await credits(`.xxxxx${'.'.repeat(40)}`)).toEqual([['uptime', 'void', 0]]);
   clock.now = morning;
+  await chooseSettings(world.store, { feeVisibleTo: 'everybody' });
   expect((await world.as('bohai', 'GET', '/v1/credits')).json.items).toMatchObject([
     { clock: 'availability' },
   ]);

@@ -1,4 +1,5 @@
 /** Intake with everything a change can be about: logins, people who sign, a credit, keys of whoever may change it. */
+
 import { randomBytes } from 'node:crypto';
 import { guardedFetch } from '@perennial/channels/guarded-fetch';
 import { customerRow } from '@perennial/domain/register/schema';
@@ -10,6 +11,7 @@ import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { createIdentity } from '../../identity/api/identity.ts';
 import { noteBreach } from '../breach.ts';
 import { type MigrationDouble, migrationDouble } from '../migrations.ts';
+import { chooseSettings } from '../settings.ts';
 import { openSigners } from '../signers.ts';
 import { aBody, aContract } from '../tenant.ts';
 import { type UpgradeDouble, upgradeDouble } from '../upgrades.ts';
@@ -52,11 +54,7 @@ export const openReasons = async () => {
   });
   const lead = as('zhao.min', 'lead');
   await seedFleet(store, lead, clock.now);
-  await store.identity.vendors.changeSettings(lead, {
-    optionalReasons: false,
-    feeVisibleTo: 'everybody',
-    reason: 'test',
-  });
+  await chooseSettings(store, { optionalReasons: false, feeVisibleTo: 'everybody' });
   const guard = { role: 'security-administrator', name: 'guard', expiresAt: clock.now + day } as const;
   const { secret: security } = await store.keys.create(lead, guard);
   await store.contracts.put(

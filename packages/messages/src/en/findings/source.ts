@@ -94,9 +94,9 @@ export const source = {
     'SQL on files needs a staging server. Add `staging` with `connection: built-in` to the plan.',
   'source.uploadKind': 'An upload can only be a source of kind `files` or `bacpac`.',
   'link.noTls':
-    'The database has a public address but offers no TLS. Turn TLS on, or connect through a site agent or SSH. To send passwords and rows unencrypted, add {engine, select, mysql {ssl-mode=DISABLED} other {sslmode=disable}} to the connection string.',
+    'The database has a public address but offers no TLS. Turn TLS on, or connect through a site agent or SSH. To send passwords and rows unencrypted, add {option} to the connection string.',
   'link.unverified':
-    'The database has a public address, and its certificate is untrusted, expired or issued for another host. Ask the operator to add its CA to NODE_EXTRA_CA_CERTS, or connect through a site agent or SSH. To accept any certificate, add {engine, select, mysql {ssl-mode=REQUIRED} other {sslmode=no-verify}} to the connection string.',
+    'The database has a public address, and its certificate is untrusted, expired or issued for another host. Ask the operator to add its CA to NODE_EXTRA_CA_CERTS, or connect through a site agent or SSH. To accept any certificate, add {option} to the connection string.',
   'link.publicIp':
     'The database has a public address, so its certificate is verified. Use the host name in the certificate instead of the IP address, or add ssl-mode=VERIFY_CA to the connection string.',
   'link.hostNotAllowed':

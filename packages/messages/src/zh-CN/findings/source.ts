@@ -81,9 +81,9 @@ export const source = {
   'staging.noSql': '对文件使用 SQL 需要暂存库。请在方案中添加 `staging`，并设置 `connection: built-in`。',
   'source.uploadKind': '上传的文件只能用作 `files` 或 `bacpac` 类型的数据源',
   'link.noTls':
-    '数据库位于公网，但未启用 TLS。请启用 TLS，或通过站点代理、SSH 连接。如确需明文传输密码和数据，请在连接串中加上 {engine, select, mysql {ssl-mode=DISABLED} other {sslmode=disable}}。',
+    '数据库位于公网，但未启用 TLS。请启用 TLS，或通过站点代理、SSH 连接。如确需明文传输密码和数据，请在连接串中加上 {option}。',
   'link.unverified':
-    '数据库位于公网，但其证书不受信任、已过期或与主机名不符。请运维人员将其 CA 加入 NODE_EXTRA_CA_CERTS，或通过站点代理、SSH 连接。如确需接受任意证书，请在连接串中加上 {engine, select, mysql {ssl-mode=REQUIRED} other {sslmode=no-verify}}。',
+    '数据库位于公网，但其证书不受信任、已过期或与主机名不符。请运维人员将其 CA 加入 NODE_EXTRA_CA_CERTS，或通过站点代理、SSH 连接。如确需接受任意证书，请在连接串中加上 {option}。',
   'link.publicIp':
     '数据库位于公网，须校验证书。请将 IP 地址改为证书中的主机名，或在连接串中加上 ssl-mode=VERIFY_CA。',
   'link.hostNotAllowed': '数据库主机未列入 PERENNIAL_DATABASE_HOSTS。请联系运维人员添加，或通过站点代理连接',

@@ -1,3 +1,4 @@
+import { feeActions } from '@perennial/domain/access/fee';
 import { accessMatrix } from '@perennial/domain/access/matrix';
 import type { Role } from '@perennial/domain/scope/rules';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -31,7 +32,7 @@ test('a customer is told whose, and what customers may', async () => {
   expect(await me('acme')).toMatchObject({
     customer: 'acme',
     roles: ['customer'],
-    may: openTo('customer'),
+    may: openTo('customer').filter((action) => !feeActions.includes(action)),
   });
 });
 
