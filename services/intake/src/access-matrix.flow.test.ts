@@ -1,5 +1,6 @@
 /** Procedure x role x tenant, generated from the routes: what HTTP answers is what the policy says. */
 
+import { chooseSettings } from '@perennial/features/testing/settings';
 import { randomBytes } from 'node:crypto';
 import { type Action, type Asker, may } from '@perennial/domain/access/policy';
 import { customerRow, personRow } from '@perennial/domain/register/schema';
@@ -116,6 +117,9 @@ const addReportedFiles = async (): Promise<void> => {
 beforeAll(async () => {
   world = await openWorld(() => ({ master }));
   acme = await seedAcme(world, 'only-for-acme');
+  // With a reason required, a DELETE without one leaves its record for the next caller.
+  for (const tenant of ['north', 'south'])
+    await chooseSettings(world.store, { feeVisibleTo: 'everybody', optionalReasons: false }, tenant);
   const paper = { customer: 'acme', contract: 'acme-secret', version: 1, name: 'scan', openedAt: morning };
   await world.store.contractPapers.create(world.scopeOf('lead'), { ...paper, sha256: acme.sha256 });
   const site = { id: 'acme-only', customer: 'acme' };

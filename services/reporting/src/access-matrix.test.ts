@@ -135,7 +135,9 @@ test.each([...procedures, ...routes])('$name answers as the policy says', async 
     const response = await app.request(url);
     stop.abort();
     const status = await statusOf(response);
-    const foreign = side !== 'own' && naming.has(name);
+    // The dashboard names no readers.
+    const isUnnamed = role === 'customer' && name.startsWith('/exports/dashboard.');
+    const foreign = (side !== 'own' && naming.has(name)) || isUnnamed;
     expect([role, side, status]).toEqual([role, side, !may(scope, action) ? 403 : foreign ? 404 : 200]);
   }
 });

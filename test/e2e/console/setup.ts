@@ -66,6 +66,8 @@ export const setupJourneys = (its: Its): void => {
     const after = { ...before, items, installedVersion: '8.10' };
     expect(await aside.store.registers.get(scope, 'sites', 'acme-suzhou')).toEqual(after);
 
+    await page.goto(`${stack.ready.console}/admin?tab=people`);
+    await page.getByRole('button', { name: 'More settings' }).click();
     for (const name of ['people', 'groups', 'rotas', 'customers', 'sites', 'modules', 'interfaces']) {
       await page.locator(`a[href="/admin?tab=${name}"]`).click();
       await page.locator(`a[href="/admin?tab=${name}"][data-current]`).waitFor();

@@ -1,4 +1,5 @@
 /** Approvals on the real server with the real store; the server skips the time in between. */
+import { chooseSettings } from '@perennial/features/testing/settings';
 import { platformSubjects } from '@perennial/domain/approval/rules';
 import { subjectLinks } from '@perennial/domain/generated/features';
 import { customerRow, personRow } from '@perennial/domain/register/schema';
@@ -252,6 +253,7 @@ const withPeople = async (): Promise<string> => {
 
 test('the signers of every subject are notified once, with the summary and a link', async () => {
   const tenant = await withPeople();
+  await chooseSettings(world.store, { confirmByMail: false }, tenant);
   for (const type of [...platformSubjects, ...Object.keys(subjectLinks)]) {
     const a = await opened({ tenant, subject: { type, id: type }, summary: aSummary() });
     if (type === 'statement') await a.sign(qa);

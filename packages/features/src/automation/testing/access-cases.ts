@@ -4,7 +4,14 @@ const samples = [
   [
     'ticketRules',
     'ticket-rule',
-    { on: ['opened'], conditions: {}, actions: { tags: ['udi'] }, active: false },
+    {
+      on: ['opened'],
+      conditions: {},
+      actions: { tags: ['udi'] },
+      active: false,
+      subject: 'event',
+      wholeWords: true,
+    },
   ],
 ];
 

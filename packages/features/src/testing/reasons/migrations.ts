@@ -60,6 +60,8 @@ export const migrationReasons: [string, Row][] = [
     'POST /v1/migration-uploads/:id/remove',
     {
       change: async ({ world, lead }) => {
+        // Another route's case places a legal hold, under which no upload is removed.
+        await world.store.retention.releaseHold(lead, 'test');
         const part = { upload: freshName('old'), name: 'a.csv', bytes: 1, offset: 0 };
         const { id, upload } = await world.store.sourceUploads.putPart(lead, part, Buffer.from('a'));
         return {

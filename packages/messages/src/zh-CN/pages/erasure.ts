@@ -7,7 +7,7 @@ export const erasure = {
     '删除此人的账号、留言和联系方式。仅与姓名相同的文字、自定义字段和文件会列入核对清单。须由另一位管理员确认。',
   'request': '申请删除',
   'requestShort': '删除个人信息',
-  'requestOne': '删除{name}的个人信息',
+  'requestOne': '删除个人信息：{name}',
   'requester': '删除报单人信息',
   'requester.ticket': '工单号',
   'requester.hint': '此人报单的任意一张工单，如 T-1001',
