@@ -1,4 +1,5 @@
 /** A quarterly report from the end of its quarter to the customer's mail, on the real server with the real store. */
+import { chooseSettings } from '@perennial/features/testing/settings';
 import { lastQuarter, periodRange } from '@perennial/domain/attainment/period';
 import { aContract } from '@perennial/domain/contract/testing/files';
 import { reviewNumber } from '@perennial/domain/quarterly-report/review';
@@ -27,6 +28,7 @@ const manager: Signing = { by: 'peng', role: 'project-manager' };
 const aDesk = async (since: number) => {
   const scope: Scope = { tenant: freshName('north'), actor: systemActor, requestId: 'test' };
   const { store } = world;
+  await chooseSettings(store, { confirmByMail: false }, scope.tenant);
   clock = since;
   const year = period.slice(0, 4);
   const { version: _, ...terms } = aContract({ from: `${year}-01-01`, to: `${year}-12-31` });

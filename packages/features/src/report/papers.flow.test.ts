@@ -1,5 +1,6 @@
 /** What a customer reads in a quarterly report and an annual review: in print, before agreeing, and by mail. */
 
+import { chooseSettings } from '../testing/settings.ts';
 import { askForReview } from '@perennial/activities/quarterly-report/ask-for-review';
 import { endReview } from '@perennial/activities/quarterly-report/end-review';
 import { isAddedLater } from '@perennial/domain/correction/rules';
@@ -16,6 +17,7 @@ const [master, consoleUrl] = [Buffer.alloc(32, 7), 'http://localhost'];
 let t: Awaited<ReturnType<typeof openFebruary>>;
 beforeEach(async () => {
   t = await openFebruary(() => ({ master }));
+  await chooseSettings(t.store, { feeVisibleTo: 'everybody' });
   await change('people', 'owen', { locale: 'zh-CN', contacts: { email: 'owen@example.com' } });
   const contacts = ['clerk@example.com', 'OWEN@example.com'].map((email) => ({ name: '联系人', email }));
   await change('customers', 'acme', { name: '宁波甬江模具有限公司', locale: 'zh-CN', contacts });

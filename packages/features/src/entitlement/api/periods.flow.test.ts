@@ -1,5 +1,6 @@
 /** Contracts that do not start on 1 January, through the API. */
 
+import { chooseSettings } from '../../testing/settings.ts';
 import { allServices } from '@perennial/domain/contract/testing/files';
 import { releaseDatabases } from '@perennial/testkit/stack/fresh';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -63,6 +64,7 @@ test('a year from 15 February promises what the contract says, and owes four qua
     '2027-02-14',
   ]);
   t.clock.now = Date.parse(iso('2026-05-15'));
+  await chooseSettings(t.store, { confirmByMail: false });
   const due = await t.store.quarterlyReports.due(20);
   expect(Object.fromEntries(due.map(({ contract, period }) => [contract, period]))).toMatchObject({
     own: '2026-02-15..2026-05-14',

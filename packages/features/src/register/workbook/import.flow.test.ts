@@ -1,8 +1,9 @@
+import { chooseSettings } from '../../testing/settings.ts';
 import { customerRow } from '@perennial/domain/register/schema';
 import { workbookTemplate } from '@perennial/messages/onboarding';
 import { historyOf } from '@perennial/store/contract/history';
 import { sheetOf, xlsxOf } from '@perennial/tabular/testing/workbook';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { morning, openWorld } from '../../testing/world.ts';
 import { noChanges } from './changes.ts';
 
@@ -45,6 +46,10 @@ const paymentsOf = async ({ id }) =>
     .filter((one) => !one.reversedOn)
     .map(({ paidOn, amount }) => [paidOn, amount]);
 const countCustomers = () => store.lookupReads.countCustomers('north');
+const inviteOwners = async () => {
+  await chooseSettings(store, { confirmByMail: false });
+  onTestFinished(() => chooseSettings(store, { confirmByMail: true }));
+};
 const head = '客户名称,开始日期,到期日,年费,已收,收款日期\n';
 
 test('a list with only names, contacts and end dates is ready for tickets, also once it has numbers', async () => {
@@ -322,6 +327,7 @@ const release = async ({ id }) => {
 };
 
 test('a corrected address cancels its invitation, and the import says what to do', async () => {
+  await inviteOwners();
   const file = (email, phone = '') => `客户,负责人,邮箱,电话\n启明,孙青,${email},${phone}`;
   const { links, logins } = store.identity;
   const { customer } = await load(file('typo@qm.example'));
@@ -342,6 +348,7 @@ test('a corrected address cancels its invitation, and the import says what to do
 });
 
 test('an owner of two customers needs two addresses', async () => {
+  await inviteOwners();
   const file = (email) => `客户,负责人,邮箱\n东海,钱进,qian@dh.example\n南山,钱进,${email}`;
   expect((await load(file('qian@dh.example'), '&dryRun=true')).notes).toContain('sharedEmail');
   const { customers } = await load(file('qian@dh.example'));

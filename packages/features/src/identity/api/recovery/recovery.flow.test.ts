@@ -128,7 +128,7 @@ test('only the account’s own passkey replaces the code', async () => {
 
 test('the pages name the only vendor, or among several the one of the link', async () => {
   const shown = async (cookies?) => (await world.ask('GET', '/auth/sign-in/options', { cookies })).json;
-  expect(await shown()).toEqual({ hotline, providers: [] });
+  expect(await shown()).toEqual({ hotline, portalCodes: true, providers: [] });
   const token = 'the-first-invitation-of-south';
   const admin = { email: 'zhou@south.example', password };
   await world.store.identity.vendors.create(
