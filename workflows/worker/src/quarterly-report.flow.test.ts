@@ -28,7 +28,7 @@ const manager: Signing = { by: 'peng', role: 'project-manager' };
 const aDesk = async (since: number) => {
   const scope: Scope = { tenant: freshName('north'), actor: systemActor, requestId: 'test' };
   const { store } = world;
-  await chooseSettings(store, { confirmByMail: false }, scope.tenant);
+  await chooseSettings(store, { confirmByMail: false, feeVisibleTo: 'everybody' }, scope.tenant);
   clock = since;
   const year = period.slice(0, 4);
   const { version: _, ...terms } = aContract({ from: `${year}-01-01`, to: `${year}-12-31` });
