@@ -146,7 +146,7 @@ export const workspaceJourneys = (its: Its): void => {
     const target = await createTicket(its());
     const duplicate = await createTicket(its(), {}, { updates: { text: 'Only said on the duplicate' } });
     const page = await openAsAgent(`/tickets/${duplicate}`);
-    await page.getByRole('button', { name: 'More' }).click();
+    await page.getByRole('button', { name: 'More', exact: true }).click();
     await page.getByRole('menuitem', { name: 'Merge' }).click();
     await page.getByRole('combobox', { name: 'Ticket that stays open' }).fill(target);
     await page.getByRole('option', { name: target }).click();
