@@ -1,6 +1,5 @@
 /** Procedure x role x tenant, generated from the routes: what HTTP answers is what the policy says. */
 
-import { chooseSettings } from '@perennial/features/testing/settings';
 import { randomBytes } from 'node:crypto';
 import { type Action, type Asker, may } from '@perennial/domain/access/policy';
 import { customerRow, personRow } from '@perennial/domain/register/schema';
@@ -8,6 +7,7 @@ import { isCustomerRole, type Role, roles, systemActor } from '@perennial/domain
 import { sealOnce } from '@perennial/features/audit/actions/sealer';
 import { aRun, aSpec } from '@perennial/features/revalidation/testing/facts';
 import { type Acme, seedAcme } from '@perennial/features/testing/acme';
+import { chooseSettings } from '@perennial/features/testing/settings';
 import { auditGrant, morning, openWorld, type World } from '@perennial/features/testing/world';
 import { createLogger } from '@perennial/service-kit/logger';
 import { type Declared, declaredIn } from '@perennial/service-kit/may-declare';

@@ -1,9 +1,10 @@
 /** Approvals on the real server with the real store; the server skips the time in between. */
-import { chooseSettings } from '@perennial/features/testing/settings';
+
 import { platformSubjects } from '@perennial/domain/approval/rules';
 import { subjectLinks } from '@perennial/domain/generated/features';
 import { customerRow, personRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { chooseSettings } from '@perennial/features/testing/settings';
 import { encryptingCodec } from '@perennial/temporal/codec/codec';
 import { aSummary } from '@perennial/testkit/flow/an-approval';
 import type { Signing } from '@perennial/testkit/flow/sign';

@@ -1,9 +1,10 @@
 /** A quarterly report from the end of its quarter to the customer's mail, on the real server with the real store. */
-import { chooseSettings } from '@perennial/features/testing/settings';
+
 import { lastQuarter, periodRange } from '@perennial/domain/attainment/period';
 import { aContract } from '@perennial/domain/contract/testing/files';
 import { reviewNumber } from '@perennial/domain/quarterly-report/review';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { chooseSettings } from '@perennial/features/testing/settings';
 import type { Signing } from '@perennial/testkit/flow/sign';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,6 +1,5 @@
 /** What a customer reads in a quarterly report and an annual review: in print, before agreeing, and by mail. */
 
-import { chooseSettings } from '../testing/settings.ts';
 import { askForReview } from '@perennial/activities/quarterly-report/ask-for-review';
 import { endReview } from '@perennial/activities/quarterly-report/end-review';
 import { isAddedLater } from '@perennial/domain/correction/rules';
@@ -10,6 +9,7 @@ import { followAnnualReview } from '../annual-review/actions/follow.ts';
 import { endDrill } from '../drill/actions/end.ts';
 import { chargeFor } from '../statement/actions/price.ts';
 import { february, openFebruary } from '../testing/february.ts';
+import { chooseSettings } from '../testing/settings.ts';
 import { stepJobs } from '../testing/step-jobs.ts';
 import { withDocumentLink } from './link/url.ts';
 

@@ -1,10 +1,10 @@
 /** Contracts that do not start on 1 January, through the API. */
 
-import { chooseSettings } from '../../testing/settings.ts';
 import { allServices } from '@perennial/domain/contract/testing/files';
 import { releaseDatabases } from '@perennial/testkit/stack/fresh';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { openLearners } from '../../testing/learners.ts';
+import { chooseSettings } from '../../testing/settings.ts';
 import { aContract } from '../../testing/tenant.ts';
 
 let t: Awaited<ReturnType<typeof openLearners>>;

@@ -1,9 +1,9 @@
-import { chooseSettings } from '../../testing/settings.ts';
 import { customerRow } from '@perennial/domain/register/schema';
 import { workbookTemplate } from '@perennial/messages/onboarding';
 import { historyOf } from '@perennial/store/contract/history';
 import { sheetOf, xlsxOf } from '@perennial/tabular/testing/workbook';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { chooseSettings } from '../../testing/settings.ts';
 import { morning, openWorld } from '../../testing/world.ts';
 import { noChanges } from './changes.ts';
 
