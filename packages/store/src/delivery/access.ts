@@ -116,7 +116,7 @@ const asPerson: ReaderTest = async (store, scope, delivery) => {
   return (await store.registers.ticketStaff(scope, [recipient])).has(recipient);
 };
 
-/** A customer's webhook gets an event only as that customer reads it now, whoever it was composed for. */
+/** A customer's webhook gets an event only as that customer reads it now, even if it was queued for staff. */
 const asWebhook: ReaderTest = async ({ registers, tickets }, scope, { address, ticket, seq, payload }) => {
   const customer = (await registers.get(scope, 'webhooks', address))?.customer;
   if (customer === undefined) return true;

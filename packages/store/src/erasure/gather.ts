@@ -30,7 +30,7 @@ const addressesOf = (contact: Fields): string[] =>
   [...contactFields, 'address'].map((field) => contact[field]).filter((one) => typeof one === 'string');
 
 /**
- * Adds the addresses that stand beside the person's name and an address of theirs, such as the mobile number on a ticket.
+ * Adds the addresses that appear beside the person's name and an address of theirs, such as the mobile number on a ticket.
  * They may be a colleague's too, so they only put texts on the review list.
  */
 const withLinked = (known: Identifiers, own: Identifiers, entries: readonly Entry[]): Identifiers => {

@@ -70,7 +70,7 @@ const testsOf = (f: TicketFilter): Test[] => [
   ...containing('sla', ' ', f.sla),
 ];
 
-/** A list that is limited to a customer or a site has none of the tickets that only staff read, whoever asks. */
+/** A list that is limited to a customer or a site leaves out the staff-only tickets, also for staff. */
 const queryOf = async (
   rows: StoreContext['rows'],
   scope: Scope,

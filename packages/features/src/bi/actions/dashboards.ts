@@ -47,7 +47,7 @@ export const requireEditor = async (store: Store, scope: Scope, dashboard: Dashb
     throw new DomainError('auth.forbidden', msg('bi.notOwner', { no: dashboard.no }));
 };
 
-/** The active people who may open it. Whoever is not named must still hold their role when a report is sent. */
+/** The active people who may open it. People who are not named must still hold their role when a report is sent. */
 export const viewersOf = async (store: Store, scope: Scope, of: Audience): Promise<Person[]> => {
   const roles = mayCall['dashboard.read'].filter((role) => role !== 'customer');
   const people = await findRecipients(store, vendorOf(scope), { roles, named: of.readers });
