@@ -3,12 +3,13 @@
 import type { FieldFault } from '@perennial/domain/errors';
 import { memberOf } from '@perennial/domain/input/salvage';
 import { roleCode } from '@perennial/domain/register/roles';
-import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
+import type { Person, RegisterName, RegisterRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { customerRoles } from '@perennial/domain/scope/rules';
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { Store } from '../../store.ts';
 import { type Callable, callableFaults } from './callable.ts';
 import { parseTable } from './parse-table.ts';
@@ -43,8 +44,13 @@ const domainOf = (row: unknown): string | undefined =>
     .split('@')[1];
 
 /** A person without a customer is staff and reads internal notes, so a forgotten cell must not make one. */
-const customersAsStaff = (rows: readonly unknown[], at: At): FieldFault[] => {
-  const domains = new Set(rows.flatMap((row) => (memberOf(row, 'customer') && domainOf(row)) || []));
+const customersAsStaff = (rows: readonly unknown[], known: readonly Person[], at: At): FieldFault[] => {
+  const staff = known.filter(({ customer }) => customer === undefined);
+  const domains = new Set(
+    [...rows, ...known].flatMap((row) => (memberOf(row, 'customer') && domainOf(row)) || []),
+  );
+  // Both sides may use one public mail provider.
+  for (const one of staff) domains.delete(domainOf(one) ?? '');
   return rows.flatMap((row, i) => {
     const roles = [memberOf(row, 'roles') ?? []].flat().map((role) => roleCode(String(role)));
     const isDoubtful =
@@ -87,7 +93,7 @@ export const checkRows = async <N extends RegisterName>(
     ...faults,
     ...errors,
     ...duplicates(rows, at),
-    ...(name === 'people' ? customersAsStaff(rows, at) : []),
+    ...(name === 'people' ? customersAsStaff(rows, await findRecipients({ registers }, scope, {}), at) : []),
     ...callableFaults(name, scope.tenant, rows, at, open),
     ...placed(await registers.faults(scope, name, rows), at),
   ];
