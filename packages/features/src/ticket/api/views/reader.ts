@@ -13,13 +13,14 @@ export const readerOf = async (
 ): Promise<TicketReader> => {
   const hours = records.flatMap((record) => record.clocks.map((clock) => clock.hours));
   const { tenant, customer } = scope;
+  const citesTicket = records.some(({ context }) => context.lastChange?.no.startsWith('T-'));
   const accepted = records
     .filter(({ milestones }) => milestones.acceptedAt !== undefined)
     .map(({ no }) => no);
   const acceptances =
     accepted.length > 0 ? [...(await store.tickets.eventsOf(scope, accepted, ['accepted']))] : [];
   return {
-    hidden: customer === undefined ? new Set() : await store.tickets.staffOnly(tenant),
+    hidden: customer === undefined && !citesTicket ? new Set() : await store.tickets.staffOnly(tenant),
     acceptedByStaff: new Set(acceptances.filter(([, events]) => isAcceptedByStaff(events)).map(([no]) => no)),
     now: now(),
     calendars: await store.calendars.lookup(tenant, hours),
