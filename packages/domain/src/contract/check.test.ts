@@ -11,7 +11,7 @@ import {
   withClock,
 } from './testing/files.ts';
 
-test('the body of PUT /v1/contracts as it was before is still a contract', () => {
+test('a contract in its stored form is a valid file', () => {
   const { autoCloseAfter: _, reopenWithin: __, ...rest } = aFile();
   const old = {
     ...rest,

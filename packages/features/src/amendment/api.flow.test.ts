@@ -107,8 +107,8 @@ test('after a back-dated version, the next amendment starts from the terms in fo
     (await t.post('contracts?reason=agreed&effectiveFrom=2026-02-20', withFee(132_000, longer))).approval,
   );
   const { version, file } = await t.get('contracts/feb/source', 'lei');
-  expect([version, file.annualFee.amount]).toEqual([5, 24_000_000]);
-  expect(await t.get('contracts/feb?latest=true')).toMatchObject({ version: 4 });
+  expect([version, file.annualFee.amount]).toEqual([6, 24_000_000]);
+  expect(await t.get('contracts/feb?latest=true')).toMatchObject({ version: 6 });
   expect(await t.post('contracts?dryRun=true', file)).toMatchObject({ unchanged: true });
   expect((await t.post('contracts?dryRun=true', withFee(132_000, longer))).diff).toMatchObject([
     { old: 24_000_000, new: 13_200_000 },
@@ -130,7 +130,7 @@ test('tax from today has a warning, and can be back-dated afterwards, with its s
 test('an early end states what the year then costs', async () => {
   await t.post('contracts?reason=ended', withFee(240_000, { ...longer, to: '2026-08-14' }));
   await runJobs();
-  expect(await requested((await amendments()).at(-1).approval)).toContain('到本合同年度末（2027-02-14）');
+  expect(await requested((await amendments()).at(-1).approval)).toContain('至合同年度末（2027-02-14）');
 });
 
 test('the contract of a customer that is still moving in is corrected from its start, unannounced', async () => {

@@ -8,8 +8,12 @@ beforeAll(async () => {
 });
 afterAll(() => world.close());
 
-const put = (over: object) =>
-  world.as('lead', 'PUT', '/v1/contracts?reason=as+agreed', { body: aContract('acme', over) });
+const put = async (over: object) => {
+  const { json } = await world.as('lead', 'POST', '/v1/contracts?reason=as+agreed', {
+    body: aContract('acme', over),
+  });
+  return { json: json.contract };
+};
 
 test('a change makes a new version, a repetition does not', async () => {
   expect((await put({ reopenWithinMs: 86_400_000 })).json).toMatchObject({ version: 2 });

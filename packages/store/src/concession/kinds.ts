@@ -21,20 +21,21 @@ type Context = { store: StoreContext; session: Session; scope: Scope };
 type Prepare<Change> = (context: Context, change: Change) => Promise<(() => Promise<unknown>) | undefined>;
 
 const kinds: { [K in keyof ConcessionChanges]: Prepare<ConcessionChanges[K]> } = {
-  async amendment({ store, session, scope }, { reason, withdraws, ...next }) {
+  async amendment({ store, session, scope }, { reason, withdraws, later = [], ...next }) {
     const { id, customer, version, timeZone } = next.contract;
     const { effectiveFrom = Math.max(store.now(), startOf(next.contract)) } = next;
     const newest = await newestContract(store.rows, session, scope.tenant, id);
-    if (newest?.version !== version - 1) return undefined;
+    const isOvertaken = later.some((one) => one.effectiveFrom <= effectiveFrom);
+    if (newest?.version !== version - 1 || isOvertaken) return undefined;
     return () =>
       writeAmendment(store, session, scope, {
-        contracts: [{ ...next, effectiveFrom }],
+        contracts: [{ ...next, effectiveFrom }, ...later],
         reason,
         run: {
           id: `run-${hashOf(scope.requestId).slice(0, 12)}`,
           reason: 'contract-changed',
           source: `contract/${id}`,
-          contracts: [{ id, customer, version }],
+          contracts: [next, ...later].map(({ contract }) => ({ id, customer, version: contract.version })),
           timeZone,
           effectiveFrom,
           withdraws,

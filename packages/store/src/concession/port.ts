@@ -5,6 +5,7 @@ import type { RecalculationLine } from '@perennial/domain/recalculation/schema';
 import type { Actor, Scope } from '@perennial/domain/scope/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
 import type { ApprovalDraft, RequestOptions } from '../approval/port.ts';
+import type { Proposed } from '../contract/history.ts';
 
 /** What each kind does, with enough of its subject's state to detect a later change. The signature covers its hash. */
 export type ConcessionChanges = {
@@ -13,6 +14,7 @@ export type ConcessionChanges = {
     contract: Contract;
     draft: ContractDraft;
     effectiveFrom?: number;
+    later?: Proposed[];
     reason: string;
     /** The tickets whose breaches the statement lists as withdrawn. */
     withdraws: string[];

@@ -1,13 +1,18 @@
 /** Reads a contract as it was over time. */
+
 import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
-import type { FeeStep } from '@perennial/domain/fee/earned';
+import { type FeeStep, feeOver } from '@perennial/domain/fee/earned';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
+import type { DateRange } from '@perennial/domain/time/rules';
 import { effectiveAt, newestAt, withTermOf } from './effective.ts';
 import type { ContractRepository } from './port.ts';
 
 /** A version, and the instant from which it is in force. It ends where the next one starts. */
 export type VersionInForce = { since: number; contract: Contract };
+
+/** A version that is not stored yet. One that `carries` an earlier one repeats it with another amendment's changes. */
+export type Proposed = { contract: Contract; draft: ContractDraft; effectiveFrom: number; carries?: number };
 
 type StoredVersion = { version: number; effectiveFrom: number; contract: Contract | undefined };
 
@@ -28,13 +33,13 @@ export const historyOf = async (
   contracts: Pick<ContractRepository, 'versions' | 'get'>,
   scope: Scope,
   id: string,
+  proposed: readonly Proposed[] = [],
 ): Promise<VersionInForce[]> => {
   const versions = await contracts.versions(scope, id);
-  return historyFrom(
-    await Promise.all(
-      versions.map(async (one) => ({ ...one, contract: await contracts.get(scope, id, one.version) })),
-    ),
+  const stored = await Promise.all(
+    versions.map(async (one) => ({ ...one, contract: await contracts.get(scope, id, one.version) })),
   );
+  return historyFrom([...stored, ...proposed.map((one) => ({ ...one, version: one.contract.version }))]);
 };
 
 /** The version that takes effect last. It is not the newest if that was back-dated to before another amendment. */
@@ -61,11 +66,17 @@ export const inForceAt = (history: readonly VersionInForce[], at: number): Contr
   (history.findLast(({ since }) => since <= at) ?? history[0])?.contract;
 
 /** A new fee applies to the whole day on which it takes effect. */
-export const feeStepsOf = (history: readonly VersionInForce[]): FeeStep[] =>
+const feeStepsOf = (history: readonly VersionInForce[]): FeeStep[] =>
   history.map(({ since, contract }, i) => ({
     from: i === 0 ? contract.from : dateAt(contract.timeZone, since),
     annual: contract.annualFee?.amount ?? 0,
   }));
+
+/** What these days cost, without tax. A year's instalments add up to it. */
+export const feeFor = (history: readonly VersionInForce[], days: DateRange): number => {
+  const term = history.at(-1)?.contract;
+  return term ? feeOver(term, feeStepsOf(history), days) : 0;
+};
 
 /** The clauses that were in force at `at`, with the term as `latest` has it: an early end shortens past years too. */
 export const termsAt = (history: readonly VersionInForce[], latest: Contract, at: number): Contract => ({
@@ -73,3 +84,14 @@ export const termsAt = (history: readonly VersionInForce[], latest: Contract, at
   from: latest.from,
   to: latest.to,
 });
+
+/** The clauses that hold at `now`, with the term as it will end. */
+export const currentTerms = async (
+  contracts: ContractRepository,
+  scope: Scope,
+  newest: Contract,
+  now: number,
+): Promise<Contract> => {
+  const history = newest.version === 1 ? [] : await historyOf(contracts, scope, newest.id);
+  return termsAt(history, history.at(-1)?.contract ?? newest, now);
+};

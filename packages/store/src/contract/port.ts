@@ -15,6 +15,10 @@ export type ContractVersion = {
   reason?: string;
   /** The clauses that it may make worse for the customer, whose owner is asked to acknowledge it. */
   worse?: (Clause | 'term')[];
+  /** The version that it repeats from the same instant, with the changes of the amendment before it. */
+  carries?: number;
+  /** Of the file that was applied, if only that file's edits went into this version. */
+  fileHash?: string;
 };
 
 export type ContractHow = {

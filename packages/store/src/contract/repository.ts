@@ -105,7 +105,7 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
         .toArray();
       return found
         .filter((row) => isOwn(scope, row))
-        .map(({ version, effectiveFrom, createdAt, actor, reason, worse }) => ({
+        .map(({ version, effectiveFrom, createdAt, actor, reason, worse, carries, fileHash }) => ({
           id,
           version,
           effectiveFrom,
@@ -113,6 +113,8 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
           actor,
           ...(reason === undefined ? {} : { reason }),
           ...(worse && { worse }),
+          ...(carries && { carries }),
+          ...(fileHash && { fileHash }),
         }));
     },
     async draft(scope, id, version) {

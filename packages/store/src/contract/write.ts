@@ -22,6 +22,8 @@ export type NewContract = {
   reason: string | undefined;
   /** Set for an amendment that the owner has not signed, and of which they are therefore notified. */
   worse?: ContractVersion['worse'];
+  carries?: ContractVersion['carries'];
+  fileHash?: ContractVersion['fileHash'];
 };
 
 const json = (value: unknown): JsonValue => JSON.parse(JSON.stringify(value ?? null));
@@ -53,7 +55,7 @@ export const sameContract = (
 
 const versionOf = (
   { tenant, actor, requestId }: Scope,
-  { contract, draft, effectiveFrom, reason, worse }: NewContract,
+  { contract, draft, effectiveFrom, reason, worse, carries, fileHash }: NewContract,
   old: ContractRow | undefined,
   now: number,
 ): { row: ContractRow; entry: Entry } => {
@@ -72,6 +74,8 @@ const versionOf = (
     actor: actor.id,
     ...(reason === undefined ? {} : { reason }),
     ...(worse && { worse }),
+    ...(carries && { carries }),
+    ...(fileHash && { fileHash }),
   };
   const entry: Entry = {
     tenant,

@@ -5,13 +5,12 @@
 
 import type { Calendar, HolidaySetYear } from '@perennial/domain/calendar/rules';
 import type { CalendarFile } from '@perennial/domain/calendar/schema';
-import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
 import type { Actor, Scope } from '@perennial/domain/scope/rules';
 import type { ClockKind } from '@perennial/domain/sla/policy/rules';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
-import type { ContractVersion } from '../contract/port.ts';
+import type { NewContract } from '../contract/write.ts';
 import type { Page } from '../core/page.ts';
 
 export type RunReason = CommandBodies['retarget']['reason'];
@@ -76,12 +75,7 @@ export type NewRun = Pick<
 export type Amendment = {
   holidays?: readonly HolidaySetYear[];
   calendar?: { calendar: Calendar; file: CalendarFile };
-  contracts: {
-    contract: Contract;
-    draft: ContractDraft;
-    effectiveFrom: number;
-    worse?: ContractVersion['worse'];
-  }[];
+  contracts: Omit<NewContract, 'reason'>[];
   run?: NewRun;
   /** Needed unless every version is a first one and no notice is among them. */
   reason: string | undefined;

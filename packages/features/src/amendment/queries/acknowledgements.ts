@@ -2,6 +2,7 @@ import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { worseClauses } from '@perennial/domain/concession/weakened';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
+import { effectiveAt } from '@perennial/store/contract/effective';
 import type { ContractVersion } from '@perennial/store/contract/port';
 import { everyItem } from '@perennial/store/every-item';
 import { z } from 'zod';
@@ -47,13 +48,19 @@ const correctionOf = async (
   store: Store,
   scope: Scope,
   open: Acknowledgement | undefined,
-  previous: ContractVersion | undefined,
+  versions: readonly ContractVersion[],
   next: NextVersion,
 ): Promise<Acknowledgement['clauses'] | undefined> => {
+  const previous = versions.findLast(({ version, carries }) => version < next.version && !carries);
   if (!open || open.state === 'acknowledged' || open.version !== previous?.version || !next.worse)
     return undefined;
+  const earlier = versions.filter(({ version }) => version <= open.comparedWith);
   const [agreed, draft] = await Promise.all([
-    store.contracts.draft(scope, next.id, open.comparedWith),
+    store.contracts.draft(
+      scope,
+      next.id,
+      effectiveAt(earlier, next.effectiveFrom)?.version ?? open.comparedWith,
+    ),
     next.unsaved ?? store.contracts.draft(scope, next.id, next.version),
   ]);
   if (!agreed || !draft) return undefined;
@@ -76,9 +83,9 @@ export const acknowledgementsOf = async (
     papersOf(store, scope, contract),
   ]);
   const found: Acknowledgement[] = [];
-  for (const [i, stored] of versions.entries()) {
+  for (const stored of versions) {
     const { version, worse = [] } = stored;
-    const corrected = await correctionOf(store, scope, found.at(-1), versions[i - 1], stored);
+    const corrected = await correctionOf(store, scope, found.at(-1), versions, stored);
     const { comparedWith = version - 1 } = (corrected && found.pop()) ?? {};
     const clauses = corrected ?? worse;
     if (clauses.length === 0) continue;
@@ -112,5 +119,5 @@ export const correctedClauses = async (
     acknowledgementsOf(store, scope, next.id),
     store.contracts.versions(scope, next.id),
   ]);
-  return correctionOf(store, scope, found.at(-1), versions.at(-1), next);
+  return correctionOf(store, scope, found.at(-1), versions, next);
 };

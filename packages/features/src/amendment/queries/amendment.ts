@@ -1,7 +1,7 @@
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import { historyOf, inForceAt } from '@perennial/store/contract/history';
+import { draftOf, historyOf, inForceAt, type Proposed } from '@perennial/store/contract/history';
 import { amendmentFacts } from '../../concession/actions/amendment.ts';
 import type { Amendment } from '../../concession/actions/amendment-texts.ts';
 import type { Store } from '../../store.ts';
@@ -31,6 +31,21 @@ export const appliedAmendment = async (
   const earlier = versions.filter((one) => one.version <= comparedWith);
   const history = await historyOf({ get: contracts.get, versions: async () => earlier }, scope, id);
   const before = { history, newest, replaced: inForceAt(history, effectiveFrom) ?? newest };
-  const facts = await amendmentFacts(store, scope, { contract, draft, effectiveFrom, reason, now }, before);
+  const later: Proposed[] = [];
+  for (const one of versions.filter((other) => other.version > version)) {
+    const carried = one.carries && (await contracts.get(scope, id, one.version));
+    if (!carried) break;
+    later.push({
+      contract: carried,
+      draft: await draftOf(contracts, scope, carried),
+      effectiveFrom: one.effectiveFrom,
+    });
+  }
+  const facts = await amendmentFacts(
+    store,
+    scope,
+    { contract, draft, effectiveFrom, later, reason, now },
+    before,
+  );
   return { ...facts, clauses, actor, breaches: [], credits: 0 };
 };

@@ -55,8 +55,12 @@ export const planCalendar = async (
   // Also where the calendar is there already: a contract may have been left behind by a change that never finished.
   const versionOf = await calendarVersions(store, scope, calendar);
   const contracts = await repin(store, scope, versionOf, now);
-  const inForce = contracts.filter((c) => c.effectiveFrom <= now).map((c) => c.contract);
-  const items = await targetsOf(store, scope.tenant, { contracts: inForce, coming: calendar, now });
+  const items = await targetsOf(store, scope.tenant, {
+    contracts: contracts.map(({ contract }) => contract),
+    proposed: contracts,
+    coming: calendar,
+    now,
+  });
   return { calendar, isNew, contracts, items, ...(old && { dates: changedDates(old.spec, calendar.spec) }) };
 };
 

@@ -37,8 +37,8 @@ export type Amendment = Pick<DiffContext, 'nameOf' | 'calendars'> & {
   /** An existing version that takes over later. */
   successor: VersionInForce | undefined;
   now: number;
-  /** The fee for the days through `date`, before and after. */
-  earned: { date: string; old: number; next: number };
+  /** The fee from the start of the first contract year that it affects through `date`, before and after. */
+  earned: { from: string; date: string; old: number; next: number };
   /** The same through the end of the contract year. Instalments are due in advance, so this is what the statements add up to. */
   byYearEnd: Amendment['earned'];
   /** Those that it withdraws, and their credits. */
@@ -64,6 +64,7 @@ const wordsOf = (amendment: Amendment, locale: Locale, { withDetails = false } =
       earned.old !== earned.next &&
         dateAt(contract.timeZone, amendment.from) < earned.date &&
         t('fee', {
+          from: earned.from,
           date: earned.date,
           old: amountText(earned.old, oldCurrency, locale),
           next: amountText(earned.next, currency, locale),
@@ -132,6 +133,7 @@ export const amendmentParts = (amendment: Amendment, locale: Locale): SummaryPar
       feeLine(amendment, locale),
       byYearEnd.old !== byYearEnd.next &&
         t('amendment.byYearEnd', {
+          from: byYearEnd.from,
           date: byYearEnd.date,
           old: amountText(byYearEnd.old, currencyOf(replaced), locale),
           next: amountText(byYearEnd.next, currencyOf(contract), locale),

@@ -14,14 +14,19 @@ import { isEntered } from '@perennial/domain/contract/entered';
 import { periodOn } from '@perennial/domain/contract/periods';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
 import { invalidField } from '@perennial/domain/errors';
-import { feeOver } from '@perennial/domain/fee/earned';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { dateAt, later } from '@perennial/domain/time/dates';
+import { dateAt, earlier, later } from '@perennial/domain/time/dates';
 import { localName } from '@perennial/messages/format/name';
 import { msg } from '@perennial/messages/message';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import { endOf, startOf } from '@perennial/store/contract/effective';
-import { feeStepsOf, historyOf, inForceAt, type VersionInForce } from '@perennial/store/contract/history';
+import {
+  feeFor,
+  historyOf,
+  inForceAt,
+  type Proposed,
+  type VersionInForce,
+} from '@perennial/store/contract/history';
 import { everyItem } from '@perennial/store/every-item';
 import type { RenewalCheck } from '../../hooks.ts';
 import { rowsIn } from '../../register/rows.ts';
@@ -34,17 +39,17 @@ export type Proposal = {
   contract: Contract;
   draft: ContractDraft;
   effectiveFrom: number;
+  /** The amendments that follow it, with its changes. */
+  later: Proposed[];
   reason: string | undefined;
   now: number;
 };
 
-const withdrawnBreaches = async (
-  store: Store,
-  { tenant }: Scope,
-  { contract, effectiveFrom, now }: Proposal,
-): Promise<Breach[]> => {
+const withdrawnBreaches = async (store: Store, { tenant }: Scope, proposal: Proposal): Promise<Breach[]> => {
+  const { contract, effectiveFrom, now } = proposal;
   const targets = await targetsOf(store, tenant, {
     contracts: [contract],
+    proposed: [proposal, ...proposal.later],
     now,
     keepsUntil: () => effectiveFrom,
   });
@@ -74,14 +79,22 @@ const creditsOf = async (
     .reduce((sum, { credit }) => sum + credit.amount, 0);
 };
 
-const feeThrough = (term: Contract, history: VersionInForce[], date: string): number =>
-  feeOver(term, feeStepsOf(history), { from: term.from, to: date });
-
-const withVersion = (history: VersionInForce[], { contract, effectiveFrom }: Proposal): VersionInForce[] => [
-  ...history.filter(({ since }) => since < effectiveFrom),
-  { since: effectiveFrom, contract },
-  ...history.filter((one) => one.since > effectiveFrom && one.contract.version > 1),
+const withVersion = (history: VersionInForce[], proposal: Proposal): VersionInForce[] => [
+  ...history.filter(({ since }) => since < proposal.effectiveFrom),
+  { since: proposal.effectiveFrom, contract: proposal.contract },
+  ...history
+    .filter(({ since, contract }) => since > proposal.effectiveFrom && contract.version > 1)
+    .map(({ since, contract }) => ({
+      since,
+      contract: proposal.later.find(({ effectiveFrom }) => effectiveFrom === since)?.contract ?? contract,
+    })),
 ];
+
+/** Its clauses, with the term as the contract will have it in the end. */
+const withFinalTerm = ({ draft, later: following }: Proposal): ContractDraft => ({
+  ...draft,
+  to: following.at(-1)?.draft.to ?? draft.to,
+});
 
 const termPaths = ['/from', '/to', '/timeZone', '/periods'];
 
@@ -115,18 +128,21 @@ export const feesOwed = (
   history: VersionInForce[],
   newest: Contract,
 ): Pick<Amendment, 'earned' | 'byYearEnd'> => {
-  const { contract, now } = proposal;
-  const today = dateAt(newest.timeZone, now);
+  const { contract, effectiveFrom, now } = proposal;
+  const [today, firstDay] = [dateAt(newest.timeZone, now), dateAt(newest.timeZone, effectiveFrom)];
+  // An early end is compared with the whole year that it cuts short.
+  const term = { ...contract, to: later(withFinalTerm(proposal).to, newest.to) };
+  const from =
+    contract.from === newest.from
+      ? periodOn(term, 'year', earlier(firstDay, withFinalTerm(proposal).to)).from
+      : earlier(contract.from, newest.from);
   const feeBy = (date: string): Amendment['earned'] => ({
+    from,
     date,
-    old: feeThrough(newest, history, date),
-    next: feeThrough(contract, withVersion(history, proposal), date),
+    old: feeFor(history, { from, to: date }),
+    next: feeFor(withVersion(history, proposal), { from, to: date }),
   });
-  return {
-    earned: feeBy(today),
-    // An early end is compared with the whole year that it cuts short.
-    byYearEnd: feeBy(periodOn({ ...contract, to: later(contract.to, newest.to) }, 'year', today).to),
-  };
+  return { earned: feeBy(today), byYearEnd: feeBy(periodOn(term, 'year', later(today, firstDay)).to) };
 };
 
 /** What an amendment changes, and what that costs. */
@@ -136,8 +152,8 @@ export const amendmentFacts = async (
   proposal: Proposal,
   { history, newest, replaced }: Before,
 ): Promise<Omit<Amendment, 'clauses' | 'breaches' | 'credits'>> => {
-  const { contract, draft, effectiveFrom, reason = '', now } = proposal;
-  const today = dateAt(newest.timeZone, now);
+  const { contract, effectiveFrom, reason = '', now } = proposal;
+  const [today, draft] = [dateAt(newest.timeZone, now), withFinalTerm(proposal)];
   const amended = withVersion(history, proposal);
   const before = (await store.contracts.draft(scope, contract.id, replaced.version)) ?? replaced;
   const changes = changesOf(newest, before, draft);
@@ -150,7 +166,9 @@ export const amendmentFacts = async (
     from: movesPastDays(newest, draft, today)
       ? Math.min(effectiveFrom, edgeOf(newest), edgeOf(contract))
       : effectiveFrom,
-    successor: amended.find(({ since }) => since > effectiveFrom),
+    successor: amended.find(
+      (one) => one.since > effectiveFrom && changesOf(one.contract, one.contract, contract).length > 0,
+    ),
     now,
     ...feesOwed(proposal, history, newest),
     reason,
@@ -178,7 +196,7 @@ export const clausesToAcknowledge = async (
   proposal: Proposal,
   newest: Contract,
 ): Promise<Amendment['clauses']> => {
-  const { draft, effectiveFrom, now } = proposal;
+  const { effectiveFrom, now } = proposal;
   const isBackdated = dateAt(newest.timeZone, effectiveFrom) < dateAt(newest.timeZone, now);
   if (isBackdated && !(await store.concessions.hasPast(scope, newest))) return [];
   if ((await signedRenewal(store, scope, proposal))?.isAsSigned) return [];
@@ -186,7 +204,7 @@ export const clausesToAcknowledge = async (
   return worseClauses(
     newest,
     (await store.contracts.draft(scope, newest.id, replaced.version)) ?? replaced,
-    draft,
+    withFinalTerm(proposal),
   );
 };
 
@@ -215,14 +233,12 @@ export const amendmentConcession = async (
   const weakened = weakenedClauses(before, draft);
   const breaksRenewal = weakened.some((clause) => renewal?.worse.includes(clause));
   const clauses: (Clause | 'term')[] = isBackdated || breaksRenewal ? weakened : [];
-  const movesTerm = movesPastDays(newest, draft, today);
+  const movesTerm = movesPastDays(newest, withFinalTerm(proposal), today);
   if (movesTerm) clauses.unshift('term');
   if (clauses.length === 0 || !(breaksRenewal || (await store.concessions.hasPast(scope, replaced))))
     return undefined;
 
-  const amended = withVersion(history, proposal);
-  const retargets = isBackdated && inForceAt(amended, now) === contract;
-  const breaches = retargets ? await withdrawnBreaches(store, scope, proposal) : [];
+  const breaches = isBackdated ? await withdrawnBreaches(store, scope, proposal) : [];
   // "From today" is an ordinary amendment, unless it could excuse a breach or an outage of earlier today.
   const isFromToday = !breaksRenewal && dateAt(newest.timeZone, effectiveFrom) === today;
   const excusesOutages = clauses.includes('availability') || clauses.includes('sites');
@@ -240,6 +256,7 @@ export const amendmentConcession = async (
       draft,
       reason,
       ...(effectiveFrom !== now && { effectiveFrom }),
+      ...(proposal.later.length > 0 && { later: proposal.later }),
       withdraws: [...new Set(breaches.map(({ ticket }) => ticket))],
     },
     customer,

@@ -21,6 +21,7 @@ const apply = (raw: string, query = '', type = 'application/yaml') => {
 };
 const versions = async () =>
   (await world.as('agent', 'GET', '/v1/contracts/acme-2026/versions')).json.items as unknown[];
+const beforeTheTicket = 'effectiveFrom=2026-01-05T01:00:02Z';
 const openP3 = () =>
   world.as('agent', 'POST', '/v1/tickets', { body: aBody({ impact: 'user', urgency: 'low' }) });
 
@@ -68,7 +69,7 @@ test('the same file again, in another order, another spelling or as JSON, stores
 test('a dry run shows the difference and the tickets that would move, and stores nothing', async () => {
   const ticket = await openP3();
   const before = await versions();
-  const { status, json } = await apply(contractYaml({ p3: '9h' }), '?dryRun=true');
+  const { status, json } = await apply(contractYaml({ p3: '9h' }), `?dryRun=true&${beforeTheTicket}`);
   expect(status).toBe(200);
   expect(json).toMatchObject({
     contract: { version: 3 },
@@ -94,7 +95,7 @@ test('a dry run shows the difference and the tickets that would move, and stores
 test('before there was a change, the impact is a preview; afterwards it is the list of the last run', async () => {
   const { json } = await world.as('agent', 'GET', '/v1/contracts/bohai-2026/impact');
   expect(json).toEqual({ items: [], totals: { tickets: 0, clocks: 0, later: 0, earlier: 0 } });
-  const applied = await apply(contractYaml({ p3: '30h' }));
+  const applied = await apply(contractYaml({ p3: '30h' }), `?${beforeTheTicket}`);
   const { run } = applied.json as unknown as { run: { id: string; total: number } };
   expect(run.total).toBe(1);
   const impact = await world.as('agent', 'GET', '/v1/contracts/acme-2026/impact');
@@ -240,7 +241,8 @@ test('applied by two at once, one version is made', async () => {
   );
   expect(replies.filter((r) => r.status === 201)).toHaveLength(1);
   expect(replies.filter((r) => r.status === 200)).toHaveLength(3);
-  expect(await versions()).toHaveLength(before + 1);
+  // The amendment from March is stored again, with this change.
+  expect((await versions()).slice(before)).toMatchObject([{ reason: 'race' }, { carries: 4 }]);
 });
 
 test('a contract’s source applies unchanged, and an edit of an outdated version is refused', async () => {

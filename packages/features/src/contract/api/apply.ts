@@ -2,12 +2,11 @@ import { isoIn } from '@perennial/domain/calendar/iso';
 import { contractFaults } from '@perennial/domain/contract/check';
 import { contractFile } from '@perennial/domain/contract/schema';
 import { contractWarnings } from '@perennial/domain/contract/warnings';
-import { DomainError, type FieldFault } from '@perennial/domain/errors';
+import { type FieldFault } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { readFileBody } from '@perennial/feature-kit/http/read-file';
 import { localized } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
-import { readBody } from '@perennial/service-kit/body';
 import { localeOf } from '@perennial/service-kit/language';
 import { readReason, reasonQuery } from '@perennial/service-kit/reason';
 import { route } from '@perennial/service-kit/route';
@@ -24,7 +23,7 @@ import {
   planContract,
 } from './amend-contract.ts';
 import { checkContractFile } from './check-contract.ts';
-import { contractResultSchema, contractSchema } from './responses.ts';
+import { contractResultSchema } from './responses.ts';
 
 const applyQuery = z.strictObject({
   dryRun: z.stringbool().default(false),
@@ -37,6 +36,12 @@ const applyQuery = z.strictObject({
     .min(0)
     .optional()
     .describe('Refuse if this is not the newest version. 0: the contract must be new'),
+  editedFrom: z.coerce
+    .number()
+    .int()
+    .positive()
+    .optional()
+    .describe('The version that the file was copied from. Default: the one that it differs from least'),
   agreed: z
     .stringbool()
     .optional()
@@ -73,7 +78,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
     permission: 'contract.write',
     summary: 'Apply a contract (JSON or YAML)',
     description:
-      'Creates a version if anything differs, and recalculates its open tickets. `dryRun=true` only shows the changes.',
+      'What the file changes applies from `effectiveFrom`, and later amendments keep their own changes. `dryRun=true` only shows the changes.',
     tag,
     body: contractFile,
     query: applyQuery,
@@ -86,11 +91,11 @@ export const applyContractRoutes: Routes = (app, deps) => {
     response: contractResultSchema,
     handle: async (c, { readQuery, respond }) => {
       const { scope, receivedAt } = c.var;
-      const { dryRun, effectiveFrom, basedOn, agreed, encoding, dateOrder } = readQuery();
+      const { dryRun, effectiveFrom, basedOn, editedFrom, agreed, encoding, dateOrder } = readQuery();
       const reason = readReason(c);
       const file = await readFileBody(c, { encoding, dateOrder, check: contractFaults });
       const checked = await checkContractFile(store, scope, file);
-      const how = { effectiveFrom, basedOn, agreed, reason, now: receivedAt };
+      const how = { effectiveFrom, basedOn, editedFrom, agreed, reason, now: receivedAt };
       const warned = (plan: ContractPlan) => {
         const found = [
           ...contractWarnings(plan.contract),
@@ -109,7 +114,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
           ...(!plan.isNew && { unchanged: true }),
           statement: plan.concession?.statement,
           feeByYearEnd: plan.feeByYearEnd,
-          ownerMail: await ownerMailOf(store, scope, plan, checked),
+          ownerMail: await ownerMailOf(store, scope, plan),
           ...(plan.mayRecordAgreed && { mayRecordAgreed: true }),
         });
       }
@@ -131,30 +136,6 @@ export const applyContractRoutes: Routes = (app, deps) => {
         { contract: contractView(applied), created, diff, ...warned(applied), ...(run ? { run } : {}) },
         created ? 201 : 200,
       );
-    },
-  });
-  route(app, {
-    method: 'put',
-    path: '/v1/contracts',
-    record: 'contract/*',
-    permission: 'contract.write',
-    summary: 'Apply a contract (JSON) and return it',
-    tag,
-    body: contractFile,
-    reason: 'if changed',
-    response: contractSchema,
-    handle: async (c, { respond }) => {
-      const { scope, receivedAt } = c.var;
-      const reason = readReason(c);
-      const body = { value: await readBody(c, z.unknown()), lineOf: () => undefined };
-      const checked = await checkContractFile(store, scope, body);
-      const how = { effectiveFrom: undefined, reason, now: receivedAt };
-      const { contract, approval } = await amendContract(deps, scope, checked, how);
-      if (approval)
-        throw new DomainError('approval.needed', msg('concession.needed', { approval }), {
-          missing: [approval],
-        });
-      return respond(contract);
     },
   });
 };

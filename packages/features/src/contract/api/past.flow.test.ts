@@ -151,32 +151,32 @@ test('moving the term over past days needs the signature without an effective da
   const body = { ...file, from: '2026-01-04' };
   const { approval } = (await amend(body)).json;
   world.clock.now += minute;
-  expect((await world.as('lead', 'PUT', '/v1/contracts?reason=agreed', { body })).json).toMatchObject({
-    code: 'approval.needed',
-    missing: [approval],
-  });
+  expect((await amend(body)).json).toMatchObject({ approval });
   await sign(approval);
   expect(await get(`contracts/${id}`)).toMatchObject({ from: '2026-01-04' });
 });
 
 test('an earlier start holds behind a later version too, and the owner reads when that one takes over', async () => {
+  await amend(fee(74_400_000), '&effectiveFrom=2026-02-01');
   await open();
   const term = { from: '2025-10-01', to: '2026-09-30' };
   const { approval } = (await amend({ ...term, ...fee(12_000_000) }, '&effectiveFrom=2025-10-01')).json;
   const { time, money } = (await get(`approvals/${approval}`)).summary['zh-CN'];
-  expect(money[1]).toContain('由 ¥279,000.00 变为 ¥309,000.00');
+  expect(money[1]).toContain('由 ¥527,000.00 变为 ¥536,000.00');
   expect(time).toEqual([
     '追溯至 2025-10-01 00:00 起生效。',
-    '2026-01-01 00:00 起仍执行已有版本的条款，年服务费为 ¥372,000.00。',
+    '2026-02-01 00:00 起生效的修订照常执行，届时年服务费为 ¥744,000.00。',
   ]);
   await sign(approval);
   const scope = { tenant: 'north' };
   expect(await world.store.contracts.inForce(scope, 'acme', world.clock.now)).toMatchObject({
     ...term,
-    ...fee(37_200_000),
+    ...fee(12_000_000),
   });
-  // Three months at ¥10,000 and nine at ¥31,000.
-  expect(await get(`contracts/${id}/statement`)).toMatchObject({ closing: 30_900_000 });
+  // Four months at ¥10,000 and eight at ¥62,000.
+  expect((await get('customers/acme/account')).contracts).toMatchObject([
+    { balance: 12_000_000, upcoming: 41_600_000 },
+  ]);
 });
 
 test('a monitor makes a lower availability target for the past need the signature', async () => {

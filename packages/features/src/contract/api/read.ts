@@ -1,11 +1,13 @@
 import { visibleContract } from '@perennial/domain/access/fee';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { diffContracts } from '@perennial/domain/contract/diff';
+import type { Contract } from '@perennial/domain/contract/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { fieldChangeSchema } from '@perennial/feature-kit/http/schemas';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { latestTerms } from '@perennial/store/contract/history';
+import { currentTerms, historyOf, latestTerms } from '@perennial/store/contract/history';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { findContract, version, versionQuery } from './find.ts';
@@ -16,9 +18,39 @@ const latest = z
   .stringbool()
   .optional()
   .describe('The version that takes effect last, in place of a newer one that was back-dated to before it');
+const termsQuery = z.object({
+  latest,
+  today: z
+    .stringbool()
+    .optional()
+    .describe('The version that is in force today, with the term as it will end'),
+});
 const tag = 'Contracts';
 
-export const readContractRoutes: Routes = (app, { store }) => {
+export const readContractRoutes: Routes = (app, { store, now }) => {
+  const termsOf = async (
+    scope: Scope,
+    newest: Contract,
+    asked: z.output<typeof termsQuery>,
+  ): Promise<Contract> => {
+    if (asked.today) return currentTerms(store.contracts, scope, newest, now());
+    return asked.latest ? latestTerms(store.contracts, scope, newest) : newest;
+  };
+
+  /** The amendments that lie ahead, each with what it changes. */
+  const comingOf = async (scope: Scope, { id, timeZone }: Contract) => {
+    const history = await historyOf(store.contracts, scope, id);
+    return history.flatMap(({ since, contract }, i) => {
+      const before = since > now() && history[i - 1]?.contract;
+      const changes = before
+        ? diffContracts(visibleContract(scope, before), visibleContract(scope, contract))
+        : [];
+      return changes.length > 0
+        ? { version: contract.version, effectiveFrom: isoIn(timeZone)(since), changes }
+        : [];
+    });
+  };
+
   route(app, {
     method: 'get',
     path: '/v1/contracts',
@@ -26,14 +58,13 @@ export const readContractRoutes: Routes = (app, { store }) => {
     summary: 'List contracts',
     description: 'The newest version of each.',
     tag,
-    query: z.object({ latest }),
+    query: termsQuery,
     response: list(contractSchema),
     handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const newest = await store.contracts.list(scope);
-      const found = readQuery().latest
-        ? await inParallel(newest, 8, (one) => latestTerms(store.contracts, scope, one))
-        : newest;
+      const query = readQuery();
+      const found = await inParallel(newest, 8, (one) => termsOf(scope, one, query));
       return respond({ items: found.map((one) => visibleContract(scope, one)) });
     },
   });
@@ -45,19 +76,18 @@ export const readContractRoutes: Routes = (app, { store }) => {
     summary: 'Get a contract',
     description: 'The newest version, unless `version` is given.',
     tag,
-    query: versionQuery.extend({ latest }),
+    query: versionQuery.extend(termsQuery.shape),
     response: contractDetailSchema,
     handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const query = readQuery();
       const asked = await findContract(store, scope, c.req.param('id'), query.version);
-      const found = query.latest && !query.version ? await latestTerms(store.contracts, scope, asked) : asked;
+      const found = query.version ? asked : await termsOf(scope, asked, query);
       const contract = visibleContract(scope, found);
       const { id, timeZone } = contract;
       const stored = (await store.contracts.versions(scope, id)).find((v) => v.version === contract.version);
-      return respond(
-        stored ? { ...contract, effectiveFrom: isoIn(timeZone)(stored.effectiveFrom) } : contract,
-      );
+      const coming = query.today ? await comingOf(scope, contract) : undefined;
+      return respond({ ...contract, effectiveFrom: stored && isoIn(timeZone)(stored.effectiveFrom), coming });
     },
   });
   route(app, {
@@ -76,6 +106,7 @@ export const readContractRoutes: Routes = (app, { store }) => {
         effectiveFrom: iso(v.effectiveFrom),
         createdAt: iso(v.createdAt),
         actor: v.actor,
+        carries: v.carries,
         // An amendment's reason often names the new fee.
         reason: scope.isFeeHidden ? null : (v.reason ?? null),
       }));

@@ -27,6 +27,10 @@ export const contractVersionSchema = model('ContractVersion', {
   createdAt: instant,
   actor: z.string(),
   reason: z.string().nullable(),
+  carries: z
+    .number()
+    .optional()
+    .describe('It repeats this later amendment, with the changes of the version before it'),
 });
 
 export const impactRunSchema = model('ImpactRun', {
@@ -254,6 +258,10 @@ export const contractSchema = model('Contract', {
 export const contractDetailSchema = model('ContractDetail', {
   ...contractSchema.shape,
   effectiveFrom: instant.optional(),
+  coming: z
+    .array(z.object({ version: z.number(), effectiveFrom: instant, changes: z.array(fieldChangeSchema) }))
+    .optional()
+    .describe('With `today`: the amendments that lie ahead'),
 });
 
 export const appliedContractSchema = model('AppliedContract', {
@@ -274,9 +282,9 @@ export const contractResultSchema = model('ContractResult', {
     .optional()
     .describe('What the customer’s owner must sign first'),
   feeByYearEnd: z
-    .object({ date: z.string(), old: z.int(), next: z.int() })
+    .object({ from: z.string(), date: z.string(), old: z.int(), next: z.int() })
     .optional()
-    .describe('In a dry run: the fees through the end of the contract year, before and after'),
+    .describe('In a dry run: the fees of the contract years that it changes so far, before and after'),
   ownerMail: z
     .enum(['request', 'notice'])
     .optional()

@@ -7,13 +7,17 @@ import { dateAt } from '@perennial/domain/time/dates';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { draftOf, latestTerms } from '@perennial/store/contract/history';
+import { currentTerms, draftOf } from '@perennial/store/contract/history';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { findContract } from './find.ts';
 
 export const contractSourceSchema = model('ContractSource', {
   version: z.number().describe('Send it as `basedOn` when you apply the file'),
+  editedFrom: z
+    .number()
+    .optional()
+    .describe('The version that the file shows. Send it when you apply the file'),
   file: z.record(z.string(), z.unknown()),
 });
 
@@ -23,15 +27,16 @@ export const contractSourceRoutes: Routes = (app, { store, now }) => {
     path: '/v1/contracts/:id/source',
     record: 'contract/:id',
     permission: 'contract.write',
-    summary: 'Get the terms of a contract that take effect last, as a file to edit',
+    summary: 'Get today’s terms of a contract, as a file to edit',
     description: 'Unlike the contract itself, it names a calendar version only where its author did.',
     tag: 'Contracts',
     response: contractSourceSchema,
     handle: async (c, { respond }) => {
       const { scope } = c.var;
       const newest = await findContract(store, scope, c.req.param('id'));
-      const draft = await draftOf(store.contracts, scope, await latestTerms(store.contracts, scope, newest));
-      return respond({ version: newest.version, file: writableFile(draft) });
+      const current = await currentTerms(store.contracts, scope, newest, now());
+      const file = writableFile(await draftOf(store.contracts, scope, current));
+      return respond({ version: newest.version, editedFrom: current.version, file });
     },
   });
   route(app, {

@@ -9,11 +9,10 @@ import { startOf } from '@perennial/store/contract/effective';
 import type { z } from 'zod';
 import { rowsIn } from '../../register/rows.ts';
 import { noChanges } from '../../register/workbook/changes.ts';
-import { calendarVersions } from '../../sla/actions/pinning.ts';
+import { calendarVersions, pinnedContract } from '../../sla/actions/pinning.ts';
 import type { Store } from '../../store.ts';
 import { nameKey } from '../../ticket-import/actions/directory.ts';
 import { shortContractFile } from './add-contract.ts';
-import { pinnedContract } from './plans.ts';
 
 export const addCustomer = async (
   store: Store,

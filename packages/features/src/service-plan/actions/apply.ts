@@ -7,7 +7,7 @@ import { DomainError, type FieldFault, invalidField } from '@perennial/domain/er
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
-import { draftOf, latestTerms } from '@perennial/store/contract/history';
+import { currentTerms, draftOf } from '@perennial/store/contract/history';
 import { amendContract, checkContractFile, planContract } from '../../contract/api/index.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { ServicePlan } from '../records.ts';
@@ -41,19 +41,12 @@ type Outcome = {
 const amend = async (
   deps: UseCaseDeps,
   scope: Scope,
-  { id, version, from, timeZone }: Contract,
-  value: object,
+  { version }: Contract,
+  { value, editedFrom }: { value: object; editedFrom: number },
   { dryRun, reason }: Request,
 ): Promise<Outcome> => {
   const { store } = deps;
-  const now = deps.now();
-  // The file is that of the newest version, which must not take effect earlier than was agreed.
-  const since = Math.max(
-    ...(await store.contracts.versions(scope, id)).map(({ effectiveFrom }) => effectiveFrom),
-  );
-  const effectiveFrom =
-    since > now && dateAt(timeZone, since) >= from ? new Date(since).toISOString() : undefined;
-  const how = { effectiveFrom, basedOn: version, reason, now };
+  const how = { effectiveFrom: undefined, basedOn: version, editedFrom, reason, now: deps.now() };
   try {
     const checked = await checkContractFile(store, scope, { value, lineOf: () => undefined });
     const applied = dryRun ? undefined : await amendContract(deps, scope, checked, how);
@@ -77,16 +70,13 @@ export const applyPlan = async (deps: UseCaseDeps, scope: Scope, plan: ServicePl
   const items: (Outcome & { contract: string; customer: string; own: string[] })[] = [];
   for (const contract of following) {
     if (request.contracts?.includes(contract.id) === false) continue;
-    const draft = await draftOf(
-      deps.store.contracts,
-      scope,
-      await latestTerms(deps.store.contracts, scope, contract),
-    );
+    const current = await currentTerms(deps.store.contracts, scope, contract, deps.now());
+    const draft = await draftOf(deps.store.contracts, scope, current);
     const { file, changed, own } = withPlanClauses(writableFile(draft), plan, plan);
     const outcome: Outcome =
       changed.length === 0
         ? { outcome: 'unchanged', diff: [] }
-        : await amend(deps, scope, contract, file, request);
+        : await amend(deps, scope, contract, { value: file, editedFrom: current.version }, request);
     items.push({ contract: contract.id, customer: contract.customer, own, ...outcome });
   }
   return items;

@@ -15,9 +15,9 @@ import { planContract, runOf } from '../../contract/api/index.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { noChanges } from '../../register/workbook/changes.ts';
 import { isSame } from '../../register/workbook/compare.ts';
-import { calendarVersions } from '../../sla/actions/pinning.ts';
+import { calendarVersions, pinnedContract } from '../../sla/actions/pinning.ts';
 import { type OpenTerms, openTerms } from './open-terms.ts';
-import { findPlan, pinnedContract } from './plans.ts';
+import { findPlan } from './plans.ts';
 import { type Stated, termsIn, withStatedTerms } from './stated-terms.ts';
 
 /** Without `stated`, the terms are confirmed as they are. */
@@ -49,10 +49,15 @@ const planVersions = async (
     const next = pinnedContract(withStatedTerms(old, open, stated), versionOf);
     const replaces = contract !== current || (fillsGap && since === startOf(contract));
     const effectiveFrom = replaces ? new Date(since).toISOString() : undefined;
-    const plan = await planContract(store, scope, next, { effectiveFrom, basedOn, reason, now });
+    const plan = await planContract(store, scope, next, {
+      effectiveFrom,
+      basedOn,
+      asWritten: true,
+      reason,
+      now,
+    });
     return {
       ...plan,
-      draft: next.draft,
       worse: isFirstEntry ? undefined : plan.worse,
       // Built-in terms that the owner has since signed in a renewal are agreed.
       concession: fillsGap ? undefined : plan.concession,

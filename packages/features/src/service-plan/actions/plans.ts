@@ -1,6 +1,6 @@
 /** Reads and saves service plans. A stored plan replaces the built-in one with its id. */
 import { checkContract } from '@perennial/domain/contract/check';
-import { pinCalendars, type VersionOf } from '@perennial/domain/contract/pin';
+import { pinCalendars } from '@perennial/domain/contract/pin';
 import { standardTerms } from '@perennial/domain/contract/standard';
 import { writableFile } from '@perennial/domain/contract/writable';
 import { type FieldFault, invalid, invalidField, notFound } from '@perennial/domain/errors';
@@ -48,14 +48,6 @@ const draftOf = (file: unknown) => {
 };
 
 /** For a file that is made from a plan or a stored contract, and names nothing else that could be unknown. @throws DomainError `request.invalid` */
-export const pinnedContract = (file: unknown, versionOf: VersionOf) => {
-  const checked = checkContract(file);
-  if ('errors' in checked) throw invalid(checked.errors);
-  const pinned = pinCalendars(checked.contract, versionOf);
-  if ('errors' in pinned) throw invalid(pinned.errors);
-  return { draft: checked.contract, contract: pinned.contract };
-};
-
 const termsOf = (file: unknown): PlanTerms => planTermsOf(writableFile(draftOf(file)));
 
 const goldLevels = {

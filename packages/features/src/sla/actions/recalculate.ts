@@ -4,7 +4,7 @@
  */
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { DomainError, httpStatus } from '@perennial/domain/errors';
-import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { systemActor } from '@perennial/domain/scope/rules';
 import { backOffMs } from '@perennial/domain/time/back-off';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { RunJob, RunTask } from '@perennial/store/run/port';
@@ -30,14 +30,10 @@ const isTransient = (e: unknown): boolean => e instanceof DomainError && httpSta
 
 const textOf = (e: unknown): string => (e instanceof Error ? e.message : String(e));
 
-/** The tickets that the contracts' versions now in force would move. */
+/** The tickets whose clocks differ from what their contracts now promise them. */
 const targetsNow = async ({ store, now }: RecalculateDeps, job: RunJob) => {
-  const scope: Scope = { tenant: job.tenant, actor: systemActor, requestId: job.requestId };
-  const ids = [...new Set(job.contracts.map((c) => c.id))];
-  const found = await Promise.all(ids.map((id) => store.contracts.versionAt(scope, id, now())));
-  const contracts = found.flatMap((contract) => contract ?? []);
   const targets = await targetsOf(store, job.tenant, {
-    contracts,
+    contracts: job.contracts,
     now: now(),
     keepsUntil: (ticket) => keepsUntilOf(job, ticket),
   });

@@ -1,4 +1,5 @@
 /** Applies the current terms to one open ticket through its workflow. Idempotent. */
+
 import { DomainError } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
@@ -9,6 +10,7 @@ import type { UseCaseDeps } from '../../deps.ts';
 import type { Store } from '../../store.ts';
 import { envelopeOf } from '../../ticket/actions/envelope.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
+import { promisesOf } from './promised.ts';
 import { termsOf } from './targets.ts';
 
 export type RetargetDeps = Pick<UseCaseDeps, 'command' | 'now'> & { store: Store };
@@ -62,9 +64,10 @@ export const retargetTicket = async (deps: RetargetDeps, task: RunTask): Promise
   const { record, archived } = found;
   if (archived || !legalFrom.retarget.includes(record.state)) return { clocks: task.clocks, note: closed };
   // Read now: a later amendment may have come into force while this run was under way.
-  const contract = await store.contracts.versionAt(scope, task.contract, now());
+  const promisedTo = await promisesOf(store, scope, task.contract, { now: now() });
+  const { contract, isRepinned } = (await promisedTo(record)) ?? {};
   if (!contract) throw new Error(`no version of contract ${task.contract} is in force`);
-  if (record.contract.id === contract.id && record.contract.version === contract.version) {
+  if (record.contract.id === contract.id && record.contract.version === contract.version && !isRepinned) {
     const clocks = movesIn(task, record);
     const own = record.clocks.some((clock) => revisionOf(clock, run) !== undefined);
     return own ? { clocks } : { clocks, note: elsewhere };

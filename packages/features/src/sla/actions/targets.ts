@@ -1,16 +1,19 @@
 /** The open tickets under some contracts whose clocks would move, soonest due first. Reads only. */
+
 import { storedSpec } from '@perennial/domain/calendar/coverage';
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
 import type { Calendar } from '@perennial/domain/calendar/rules';
 import { type Contract, type ContractTerms, type Tier, termsOfLevel } from '@perennial/domain/contract/rules';
 import { termsFor } from '@perennial/domain/contract/terms';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { Proposed } from '@perennial/store/contract/history';
 import type { ClockMove, OpenTicket, RunTarget } from '@perennial/store/run/port';
 import { withFixPolicy } from '../../approval/actions/fix-terms.ts';
 import type { Store } from '../../store.ts';
 import { gainsHolidayYears, impactOf } from './impact.ts';
+import { promisesOf } from './promised.ts';
 
-export type TargetStore = Pick<Store, 'runs' | 'registers' | 'calendars'>;
+export type TargetStore = Pick<Store, 'runs' | 'registers' | 'calendars' | 'contracts'>;
 
 const staff = (tenant: string): Scope => ({ tenant, actor: systemActor, requestId: 'retarget' });
 
@@ -29,7 +32,7 @@ export const termsOf = async (
 const tiersOf = async (
   { registers }: Pick<Store, 'registers'>,
   tenant: string,
-  contracts: Contract[],
+  contracts: Change['contracts'],
 ): Promise<Map<string, Tier>> => {
   const customers = [...new Set(contracts.map((c) => c.customer))];
   const rows = await Promise.all(customers.map((id) => registers.get(staff(tenant), 'customers', id)));
@@ -46,8 +49,9 @@ const byDue = (a: RunTarget, b: RunTarget): number => {
 };
 
 export type Change = {
-  /** The contract versions to compare with. */
-  contracts: Contract[];
+  contracts: Pick<Contract, 'id' | 'customer'>[];
+  /** Versions of them that are not stored yet. */
+  proposed?: readonly Proposed[];
   /** A calendar version that is not stored yet. */
   coming?: Calendar;
   now: number;
@@ -58,19 +62,22 @@ export type Change = {
 export const targetsOf = async (
   store: TargetStore,
   tenant: string,
-  { contracts, coming, now, keepsUntil }: Change,
+  { contracts, proposed, coming, now, keepsUntil }: Change,
 ): Promise<RunTarget[]> => {
   const tickets = await store.runs.openTickets(tenant, contracts);
   if (tickets.length === 0) return [];
   const tiers = await tiersOf(store, tenant, contracts);
-  const byId = new Map(contracts.map((c) => [c.id, c]));
-  const work = tickets.flatMap((ticket) => {
-    const contract = byId.get(ticket.contract.id);
-    // A ticket that is already on this version cannot change.
-    if (!contract || contract.version === ticket.contract.version) return [];
-    const tier = tiers.get(contract.customer) ?? 'standard';
-    return [{ ticket, terms: termsFor(contract, { module: ticket.module, tier, at: ticket.openedAt }) }];
-  });
+  const work: { ticket: OpenTicket; terms: ContractTerms }[] = [];
+  for (const [id, own] of Map.groupBy(tickets, ({ contract }) => contract.id)) {
+    const promisedTo = await promisesOf(store, staff(tenant), id, { now, proposed, coming });
+    for (const ticket of own) {
+      const { contract, isRepinned } = (await promisedTo(ticket)) ?? {};
+      // A ticket that is already on this version cannot change.
+      if (!contract || (contract.version === ticket.contract.version && !isRepinned)) continue;
+      const tier = tiers.get(contract.customer) ?? 'standard';
+      work.push({ ticket, terms: termsFor(contract, { module: ticket.module, tier, at: ticket.openedAt }) });
+    }
+  }
   const hours = work.flatMap(({ ticket, terms }) => [
     ...ticket.clocks.map((clock) => clock.hours),
     ...termsOfLevel(terms, ticket.level).clocks.map((policy) => policy.hours),

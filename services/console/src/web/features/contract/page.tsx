@@ -37,6 +37,8 @@ const SectionEditor = lazy(async () => ({
   default: (await import('./edit/section-editor.tsx')).SectionEditor,
 }));
 
+const Coming = lazy(async () => ({ default: (await import('./coming.tsx')).Coming }));
+
 const { useParams } = getRouteApi('/contracts/$id');
 
 const ContractConcessions = ({ id }: { id: string }) => {
@@ -98,6 +100,11 @@ export const ContractPage = () => {
       </Text>
       {can('register.write') ? <HeldNotice customer={customer} /> : null}
       {can('fee.read') ? <Acknowledgements id={id} /> : null}
+      {contract.coming?.length ? (
+        <Suspense>
+          <Coming contract={contract} />
+        </Suspense>
+      ) : null}
       <Renewal contract={contract} />
       <Grid gap="xl">
         <Grid.Col span={{ base: 12, lg: 7 }}>
@@ -148,7 +155,9 @@ export const ContractPage = () => {
               {t('contract.versions')}
             </Title>
             <Versions id={id} />
-            {can('fee.read') ? <Papers id={id} newest={contract.version} /> : null}
+            {can('fee.read') ? (
+              <Papers id={id} newest={contract.coming?.at(-1)?.version ?? contract.version} />
+            ) : null}
           </Stack>
         </Grid.Col>
       </Grid>

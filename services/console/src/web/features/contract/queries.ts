@@ -5,7 +5,7 @@ import { api } from '../../api/client.ts';
 
 export type { Contract };
 
-const query = { latest: 'true' };
+const query = { today: 'true' };
 
 export const contractsQuery = queryOptions({
   queryKey: ['contracts'],

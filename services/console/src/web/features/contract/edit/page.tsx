@@ -73,6 +73,7 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
     return {
       file: yamlFile(editYaml(values.document ?? '', edited, named)),
       basedOn: source.version,
+      editedFrom: source.editedFrom,
       effectiveFrom: values.effectiveFrom || undefined,
     };
   };

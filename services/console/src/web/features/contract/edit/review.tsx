@@ -29,6 +29,7 @@ export type Application = {
   file: Blob;
   ifMatch?: string;
   basedOn?: number;
+  editedFrom?: number;
   agreed?: string;
   effectiveFrom?: string;
 };
@@ -112,6 +113,7 @@ export const Review = ({ application, preview, others, onBack, onSaved }: Props)
           {owed && owed.old !== owed.next ? (
             <Text size="sm" fw={600}>
               {s('terms.feeByYearEnd', {
+                from: owed.from,
                 date: owed.date,
                 old: money(owed.old, stored.annualFee?.currency ?? currency),
                 next: money(owed.next, currency),

@@ -44,6 +44,7 @@ const SectionForm = ({
     return {
       file: new Blob([JSON.stringify(toFile({ ...model, annualFee }))], { type: 'application/json' }),
       basedOn: source.version,
+      editedFrom: source.editedFrom,
       effectiveFrom: values.effectiveFrom || undefined,
     };
   };
