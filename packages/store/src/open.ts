@@ -37,7 +37,7 @@ import { sendSlotRepository } from './delivery/send-slots.ts';
 import { diagnosisRepository } from './diagnosis/repository.ts';
 import { digestRepository } from './digest/repository.ts';
 import { driftRepository } from './drift/repository.ts';
-import { excludePriced } from './entitlement/exclude-priced.ts';
+import { markTicket, pricedDraws } from './entitlement/mark-ticket.ts';
 import { drawsOf, type Meter, meterOf } from './entitlement/meter.ts';
 import { entitlementRepository } from './entitlement/repository.ts';
 import { erasureRepository } from './erasure/repository.ts';
@@ -149,7 +149,8 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
   const contractOf = knownContracts(context);
   const tickets = ticketRepository(context, { calendars, contractOf });
   const contracts = contractRepository(context);
-  const meter = meterOf(context, { contracts, contractOf });
+  const mark = markTicket(context, { calendars, contractOf, tickets });
+  const meter = meterOf(context, { contracts, contractOf, mark });
   const migrations = migrationRepository(context, meter);
   const migrationIssues = migrationIssueRepository(context, { migrations, tickets });
   const entitlements = entitlementRepository(context);
@@ -226,7 +227,7 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     wecomCallbacks: guarded(wecomCallbackRepository(context)),
     drifts: guarded(driftRepository(context)),
     jobs: guarded(jobOutbox(context)),
-    draws: { ...drawsOf(meter), excludePriced: excludePriced(context, { calendars, contractOf, tickets }) },
+    draws: { ...drawsOf(meter), ...pricedDraws(mark) },
     oversight: guarded(oversight),
     agents: guarded(agentRepository(context, wrapping)),
     agentTasks: guarded(agentTaskRepository(context)),

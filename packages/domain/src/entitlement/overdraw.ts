@@ -21,9 +21,9 @@ export type Overdraw = {
   units: number;
 };
 
-/** A request in hours that nobody has estimated stands for one hour. */
+/** A request that nobody has estimated stands for one hour or one day. */
 export const unitsToApprove = (unit: Entitlement['unit'], units: number): number =>
-  unit === 'hours' && units === 0 ? hourMs : units;
+  units || (unit === 'hours' ? hourMs : 1);
 
 /** Another service, period or amount is another record, for which no signature of this one counts. */
 export const overdrawRecord = ({ tenant, contract, service, period, unit, units }: Overdraw): RecordRef => ({

@@ -31,6 +31,8 @@ export type Per = (typeof periods)[number];
 /** Percent of worked time that is drawn outside open hours; 100 draws it as it is. Integers. */
 export type Factors = { evening: number; weekend: number; holiday: number };
 
+export const serviceUnits = ['unlimited', 'count', 'days', 'hours'] as const;
+
 export type Entitlement<H = Hours> =
   | { unit: 'unlimited' }
   | { unit: 'count' | 'days'; amount: number; per: Per }
@@ -90,6 +92,8 @@ export type Metering = {
   metered?: true;
   /** The service request that ordered the run. It draws for its customer, so the run does not. */
   serviceRequest?: { no: string; customer: string };
+  /** Those of its other customers. */
+  otherRequests?: { no: string; customer: string }[];
 };
 
 /** A rollback draws on the contract only if the customer caused it. */

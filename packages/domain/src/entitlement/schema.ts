@@ -9,6 +9,8 @@ export const causedBy = z
 
 export const serviceRequestNo = z
   .string()
-  .regex(/^T-\d{1,12}$/, rule('ticket.numberFormat'))
+  .regex(/^(T-\d{1,12}|none)$/, rule('ticket.numberFormat'))
   .optional()
-  .describe('The service request that ordered this run. It draws on the contract instead of the run');
+  .describe(
+    'The service request that ordered it, and that draws instead; or `none`. Default: the customer’s open request of its kind',
+  );

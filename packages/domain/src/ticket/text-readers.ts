@@ -19,6 +19,7 @@ type Id =
   | 'step'
   | 'ticket';
 type AddedByIntake =
+  | 'by'
   | 'byRequester'
   | 'inbound'
   | 'move'

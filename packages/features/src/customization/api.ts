@@ -97,9 +97,14 @@ export const routes: Routes = (app, deps) => {
       const site = await store.registers.get(scope, 'sites', body.site);
       if (!site) throw invalidField('/site', 'unknown', msg('site.notFound', { site: body.site }));
       const { customer, accountManager = '' } = site;
-      await meteringOf(deps, scope, { ticket: body.ticket, kind: 'customization', customers: [customer] });
+      const { serviceRequest } = await meteringOf(deps, scope, {
+        ticket: body.ticket,
+        kind: 'customization',
+        customers: [customer],
+      });
       const record = await customizations.create(scope, {
         ...body,
+        ticket: serviceRequest?.no,
         customer,
         state: 'requested',
         openedAt: now(),

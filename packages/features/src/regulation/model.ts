@@ -1,5 +1,6 @@
 import { changeBody } from '@perennial/domain/change/schema';
 import { affects } from '@perennial/domain/distribution/schema';
+import { serviceRequestNo } from '@perennial/domain/entitlement/schema';
 import { closed } from '@perennial/domain/input/closed';
 import { date, text } from '@perennial/domain/record/schema';
 import { productId, registerId } from '@perennial/domain/register/id';
@@ -29,6 +30,7 @@ export const regulationBody = closed({
     .default([]),
   readers: people.default([]),
   affects: affects.optional(),
+  ticket: serviceRequestNo,
 });
 export type RegulationBody = z.output<typeof regulationBody>;
 

@@ -224,11 +224,9 @@ test('results are refused for strangers, for oneself, when incomplete, and from 
   ]);
   const { no } = (await plan('signing', { customer: undefined, attendees: ['qiu', 'mei'] })).json;
   expect((await results(no, { qiu: 90, mei: 90 })).json.detail).toMatch(/Only QA or an administrator/);
-  expect((await results(no, { qiu: 90, ada: 90 }, 'qiu')).json.errors.map(({ code }) => code)).toEqual([
-    'self',
-    'unknown',
-    'required',
-  ]);
+  const refusals = async (marks) => (await results(no, marks, 'qiu')).json.errors.map(({ code }) => code);
+  expect(await refusals({ qiu: 90, mei: 90 })).toEqual(['self']);
+  expect(await refusals({ ada: 90 })).toEqual(['unknown', 'required', 'required']);
   expect((await t.get('owen', `training-sessions/${no}`)).status).toBe(404);
 });
 

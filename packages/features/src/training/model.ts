@@ -1,6 +1,7 @@
 /** What the API accepts for courses, sessions and evaluations. */
 
 import { audience, causes, distinct, documentNo } from '@perennial/domain/distribution/schema';
+import { serviceRequestNo } from '@perennial/domain/entitlement/schema';
 import { closed } from '@perennial/domain/input/closed';
 import { effectMethods, effectResults, trainingMethods } from '@perennial/domain/people/training/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
@@ -57,7 +58,7 @@ export const newSession = closed({
   customer: registerId.optional().describe('Absent: a session for the vendor’s staff'),
   ...session,
   contract: registerId.optional().describe('Which of the customer’s overlapping contracts it counts under'),
-  ticket: text(40).optional().describe('The service request that ordered it, and that draws instead'),
+  ticket: serviceRequestNo,
 });
 export type NewSession = z.output<typeof newSession>;
 export const sessionUpdate = closed({
@@ -88,6 +89,7 @@ export const newHeldTraining = closed({
     .max(maxAttendees)
     .optional()
     .describe('Others who attended. They are added to no register'),
+  ticket: serviceRequestNo,
   ...priceBody.partial().shape,
 });
 export type NewHeldTraining = z.output<typeof newHeldTraining>;

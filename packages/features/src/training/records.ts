@@ -72,7 +72,7 @@ export const heldTraining: RecordType<HeldTraining> = {
   newestFirst: true,
   page: { ...pageAt('', 'title'), link: ({ customer }) => `/training?tab=sessions&customer=${customer}` },
   indexes: ['customer'],
-  unique: ['customer', 'title', 'heldOn', 'attendees'],
+  unique: ['customer', 'title', 'heldOn'],
   labels: labelsOf('held-training', en, zhCN),
   isOpen: ({ state }) => state === 'held',
   spanOf: ({ countsAt }) => ({ from: countsAt, to: countsAt + 1 }),

@@ -96,6 +96,8 @@ export type HeldTraining = {
   /** The start of `heldOn` in the contract's time zone. */
   countsAt: number;
   hours?: number | undefined;
+  /** The service request that ordered it. */
+  ticket?: string | undefined;
   attendees: { name: string; person?: string }[];
   state: 'held' | 'cancelled';
   by: { id: string; name: string };

@@ -1,5 +1,7 @@
 /** Counters and holdings of one transaction: read once, changed in memory, written once with an audit event per change. */
 
+import { hold } from '@perennial/domain/entitlement/hold';
+import { freeOf } from '@perennial/domain/entitlement/open-counter';
 import type { Counter } from '@perennial/domain/entitlement/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Entry } from '../audit/entry.ts';
@@ -10,7 +12,7 @@ import type { Session } from '../core/transaction.ts';
 import type { Counted } from './as-far-as.ts';
 import type { HoldingRow } from './holding-row.ts';
 import { withHistory } from './ledger.ts';
-import type { Use } from './use-of.ts';
+import { type Use, useKey } from './use-of.ts';
 
 type CounterRow = Rows['entitlements'];
 
@@ -71,6 +73,8 @@ const holdingRow = (
   ...(use.currency === undefined ? {} : { currency: use.currency }),
 });
 
+const usedOf = ({ reserved, drawn }: Counter): number => reserved + drawn;
+
 const counted = ['limit', 'reserved', 'drawn', 'billed'] as const;
 
 const entryOf = (
@@ -129,7 +133,16 @@ export const openBook = async (
   const holdings = stored<HoldingRow>(known);
   const entries: Entry[] = [];
 
-  const enterCounter = (ticket: Ticket, use: Use, counter: Counter, verb: Verb, by: Cause): void => {
+  /** What last changed each counter. */
+  const causes = new Map<string, Cause>();
+
+  const enterCounter = (
+    ticket: Ticket,
+    use: Pick<Use, 'key' | 'counter'>,
+    counter: Counter,
+    verb: Verb,
+    by: Cause,
+  ): void => {
     const _id = counterId(ticket, use);
     const { was, is: before } = counters.get(_id) ?? { was: undefined, is: undefined };
     if (same(before?.counter ?? use.counter, counter)) return;
@@ -144,7 +157,39 @@ export const openBook = async (
       counter,
     };
     counters.set(_id, { was, is: row });
+    causes.set(_id, by);
     entries.push(entryOf(ticket, before, row, verb, by));
+  };
+
+  /** Gives the units that this transaction has freed to work that was billed for lack of them, oldest first. */
+  const undoOverage = async (was: CounterRow, is: CounterRow, by: Cause): Promise<void> => {
+    const { tenant, contract } = is;
+    let { counter } = is;
+    let freed = Math.min(usedOf(was.counter) - usedOf(counter), freeOf(counter) ?? 0, counter.billed);
+    if (freed <= 0) return;
+    const billed = await rows.holdings
+      .find({ tenant, contract, 'holding.counter': counter.key, 'holding.billed': { $gt: 0 } }, { session })
+      .sort({ since: 1, _id: 1 })
+      .toArray();
+    for (const found of billed) {
+      const { is: row = found } = holdings.get(found._id) ?? {};
+      const { holding } = row;
+      const key = useKey(holding.counter, row.unit);
+      const units = counterId(row, { key }) === is._id ? Math.min(freed, holding.billed) : 0;
+      if (units === 0) continue;
+      const part = holding.settled ? 'drawn' : 'reserved';
+      const moved = hold(counter, holding, {
+        ...holding,
+        [part]: holding[part] + units,
+        billed: holding.billed - units,
+      });
+      if (!moved.ok) continue;
+      enterCounter(holderOf(row), { key, counter }, moved.counter, part, by);
+      const since = Math.max(Date.parse(by.at), row.since);
+      holdings.set(row._id, { was: found, is: withHistory(row, { ...row, holding: moved.holding, since }) });
+      counter = moved.counter;
+      freed -= units;
+    }
   };
 
   return {
@@ -164,6 +209,10 @@ export const openBook = async (
       holdings.set(_id, { was, is: withHistory(is, holdingRow(ticket, use, outcome, by.since)) });
     },
     write: async () => {
+      for (const [id, by] of [...causes]) {
+        const { was, is } = counters.get(id) ?? {};
+        if (was && is) await undoOverage(was, is, by);
+      }
       const ofCounters = changesOf(counters);
       if (ofCounters.length > 0) await rows.entitlements.bulkWrite(ofCounters, { session });
       const ofHoldings = changesOf(holdings);

@@ -28,4 +28,6 @@ export type Draws = {
   settle(session: Session, draw: Draw, isServed: boolean): Promise<void>;
   /** Stops counting a ticket, or one visit of it, because the vendor charges a price instead. */
   excludePriced(session: Session, scope: Scope, ticket: string, visit?: string): Promise<void>;
+  /** Counts a whole ticket again, after its price was reversed. */
+  includeAgain(session: Session, scope: Scope, ticket: string): Promise<void>;
 };

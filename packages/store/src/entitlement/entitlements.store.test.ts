@@ -280,7 +280,8 @@ test('triage that finds another kind of work moves the unit to the other service
   await t.say('triaged', { record: { state: 'triaged', requestKind: 'training' } });
   expect(await useOf(v)).toMatchObject({ reserved: 0, free: 3 });
   expect(await useOf(v, 'training')).toMatchObject({ reserved: 1, period: '2026-Q1', unit: 'days' });
-  await t.say('closed', { record: { state: 'closed' } });
+  const work = [{ from: Date.parse('2026-01-05T02:00Z'), to: Date.parse('2026-01-05T04:00Z'), by: 'li-wei' }];
+  await t.say('closed', { record: { state: 'closed', work } });
   expect(await useOf(v, 'training')).toMatchObject({ reserved: 0, drawn: 1 });
   await t.say('reopened', { record: { state: 'in-progress' } });
   await t.say('triaged', { record: { requestKind: 'report' } });

@@ -15,6 +15,14 @@ export type HoldingState = {
   currency?: string;
 };
 
+/** Work that a service request has ordered, and for which the request draws. */
+export type OrderedWork = {
+  no: string;
+  hours?: number | undefined;
+  days?: number | undefined;
+  isDone: boolean;
+};
+
 export type HoldingRow = HoldingState & {
   _id: string;
   tenant: string;
@@ -26,6 +34,7 @@ export type HoldingRow = HoldingState & {
   past: HoldingState[];
   /** The work of a ticket that has a price of its own: the ids of visits, or `ticket` for all of it. */
   priced?: string[];
+  ordered?: OrderedWork[];
 };
 
 /** Starts the `ticket` of the use in an opening position. That use is never billed. */

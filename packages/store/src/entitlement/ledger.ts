@@ -13,13 +13,18 @@ export const stateOf = ({
   at,
   past,
   priced,
+  ordered,
   ...state
 }: HoldingRow): HoldingState => state;
 
 /** A state that is dated before earlier ones replaces them, as when a session is recorded after it was held. */
 export const withHistory = (old: HoldingRow | undefined, given: HoldingRow): HoldingRow => {
   if (!old) return given;
-  const next = { ...given, ...(old.priced && { priced: old.priced }) };
+  const next = {
+    ...given,
+    ...(old.priced && { priced: old.priced }),
+    ...(old.ordered && { ordered: old.ordered }),
+  };
   const unchanged = { ...next, since: old.since, past: old.past };
   if (canonicalize(stateOf(unchanged)) === canonicalize(stateOf(old))) return unchanged;
   return { ...next, past: [...old.past, stateOf(old)].filter(({ since }) => since < next.since) };
@@ -43,9 +48,11 @@ export const everHeldUnder = (tenant: string, contract: string) => ({
 export const subjectOf = ({ ticket }: Pick<HoldingRow, 'ticket'>): string => ticket.replace(/\/[^/]+$/, '');
 
 const chargeOf = (row: HoldingRow, state: HoldingState, at: number, sign: 1 | -1): Charge => {
-  const { service, period, unit, rate, holding } = state;
+  const { service, period, unit, rate, holding, version } = state;
   return {
     service,
+    version,
+    countsAt: row.at,
     subject: subjectOf(row),
     at,
     period,

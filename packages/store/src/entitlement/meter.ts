@@ -3,7 +3,6 @@
 import { contractForService } from '@perennial/domain/contract/for-service';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { openHolding } from '@perennial/domain/entitlement/open-counter';
-import { unitsToApprove } from '@perennial/domain/entitlement/overdraw';
 import type { Metering } from '@perennial/domain/entitlement/rules';
 import type { Work } from '@perennial/domain/entitlement/service-of';
 import { settle } from '@perennial/domain/entitlement/settle';
@@ -18,10 +17,11 @@ import { type Cause, counterId, holderOf, holdingId, isCounted, openBook, type T
 import type { Draws, MeteredRun } from './draws.ts';
 import type { HoldingRow } from './holding-row.ts';
 import { unitsOf } from './ledger.ts';
+import type { MarkTicket } from './mark-ticket.ts';
 import { EntitlementsRefused } from './refused.ts';
 import { reserveEach } from './reserve.ts';
 import { leave, refOf } from './settle.ts';
-import { heldUse, isExempt, type Use, useForWork } from './use-of.ts';
+import { heldUse, isExempt, type Use, unitsOfWork, useForWork } from './use-of.ts';
 
 export type Meter = {
   /** Returns the number of units reserved. @throws EntitlementsRefused naming every contract that has no unit left. */
@@ -35,7 +35,11 @@ export type Meter = {
   ): Promise<void>;
 };
 
-type Deps = { contracts: Pick<PlatformStore['contracts'], 'allInForce'>; contractOf: KnownContracts };
+type Deps = {
+  contracts: Pick<PlatformStore['contracts'], 'allInForce'>;
+  contractOf: KnownContracts;
+  mark: MarkTicket;
+};
 
 type Share = {
   subject: Ticket;
@@ -57,17 +61,18 @@ const subjectOf = ({ tenant, no }: MeteredRun, { id, version, customer }: Contra
   contract: { id, version },
 });
 
-/** A run has no work log, so under a clause in hours it counts as one hour, unless it names its hours. */
-const oneUnit = ({ unit }: Use, { hours = 0, days = 1 }: MeteredRun): number =>
-  unit === 'hours' ? unitsToApprove(unit, hours * 3_600_000) : unit === 'days' ? days : 1;
-
 const sitesOf = ({ site, atSites = [] }: MeteredRun): readonly string[] =>
   site === undefined ? atSites : [site];
 
-const payersOf = ({ metered, serviceRequest }: Metering, customers: string[]): string[] =>
-  metered ? [...new Set(customers)].filter((customer) => customer !== serviceRequest?.customer) : [];
+const requestsOf = ({ metered, serviceRequest, otherRequests = [] }: Metering) =>
+  metered && serviceRequest ? [serviceRequest, ...otherRequests] : [];
 
-export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): Meter => {
+const payersOf = (run: Metering, customers: string[]): string[] =>
+  run.metered
+    ? [...new Set(customers)].filter((customer) => !requestsOf(run).some((one) => one.customer === customer))
+    : [];
+
+export const meterOf = (store: StoreContext, { contracts, contractOf, mark }: Deps): Meter => {
   const { rows, now } = store;
   const systemScope = ({ tenant, no }: MeteredRun): Scope => ({ tenant, actor: systemActor, requestId: no });
   const causeOf = ({ actor: { id, kind }, requestId }: Scope, since: number): Cause => ({
@@ -85,6 +90,25 @@ export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): M
     );
   const heldBy = (session: Session, run: MeteredRun, customers: string[]): Promise<HoldingRow[]> =>
     rows.holdings.find({ ...holdingsOfRun(run), customer: { $in: customers } }, { session }).toArray();
+
+  /** Tells these customers' service requests that the run is under way or done, or with undefined that it is off. */
+  const noteOnRequests = async (
+    session: Session,
+    run: MeteredRun,
+    customers: string[],
+    isDoneFor: (customer: string) => boolean | undefined,
+  ): Promise<void> => {
+    const { no, hours, days } = run;
+    for (const request of requestsOf(run).filter(({ customer }) => customers.includes(customer))) {
+      const isDone = isDoneFor(request.customer);
+      await mark(session, systemScope(run), request.no, ({ ordered }) => ({
+        ordered: [
+          ...ordered.filter((one) => one.no !== no),
+          ...(isDone === undefined ? [] : [{ no, hours, days, isDone }]),
+        ].toSorted((a, b) => a.no.localeCompare(b.no, 'en')),
+      }));
+    }
+  };
 
   /** A customer without a holding was exempt at opening, or was added by a later plan. */
   const shareOf = async (
@@ -120,6 +144,7 @@ export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): M
 
   return {
     async reserve(session, scope, run, work, customers) {
+      await noteOnRequests(session, run, customers, () => false);
       const payers = payersOf(run, customers);
       const found = await Promise.all(payers.map((customer) => inForce(run, work, customer)));
       const released = run.deliveredAt === undefined ? [] : await heldBy(session, run, payers);
@@ -127,7 +152,7 @@ export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): M
       const reservations = found.flatMap((contract) => {
         const use = contract && useForWork(contract, work, countsAt(run));
         return use
-          ? [{ contract, record: subjectOf(run, contract), use, units: oneUnit(use, run), cause }]
+          ? [{ contract, record: subjectOf(run, contract), use, units: unitsOfWork(use, run), cause }]
           : [];
       });
       const { refused, entries } = await reserveEach(store, session, reservations, released);
@@ -142,6 +167,7 @@ export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): M
       return reservations.length;
     },
     async settle(session, run, work, { customers, served, deliveredAt }) {
+      await noteOnRequests(session, run, customers, (customer) => served.includes(customer) || undefined);
       const payers = payersOf(run, customers);
       if (payers.length === 0) return;
       const known = await heldBy(session, run, payers);
@@ -164,7 +190,7 @@ export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): M
         const holding = held && stays ? held.row.holding : openHolding(counter, subject.no);
         const counted = asFarAs(
           (units) => settle(counter, holding, units, use.clause.atZero),
-          draws ? oneUnit(use, run) : 0,
+          draws ? unitsOfWork(use, run) : 0,
         );
         book.enter(subject, use, counted, draws ? 'drawn' : 'released', cause);
       }
@@ -174,7 +200,7 @@ export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): M
   };
 };
 
-export const drawsOf = (meter: Meter): Omit<Draws, 'excludePriced'> => ({
+export const drawsOf = (meter: Meter): Pick<Draws, 'reserve' | 'settle'> => ({
   async reserve(session, scope, draw) {
     await meter.reserve(session, scope, draw, draw.work, [draw.customer]);
   },

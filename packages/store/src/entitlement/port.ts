@@ -45,6 +45,9 @@ export type Charge = Pick<EntitlementUse, 'service' | 'unit' | 'period'> & {
   /** Such as `T-1042` or `TS-1001`. */
   subject: string;
   at: number;
+  /** The contract version whose clause applies, and the instant that decides `period`. */
+  version: number;
+  countsAt: number;
   /** Includes `billed`. */
   units: number;
   billed: number;
@@ -79,6 +82,10 @@ export interface EntitlementRepository {
   ): Promise<Delivered[]>;
   /** The contract that each of these runs of a customer counts under, by number. */
   contractsOf(scope: Scope, customer: string, nos: string[]): Promise<Map<string, string>>;
+  /** When a run, a session or other work without a ticket counts for the scope's customer. */
+  countsAt(scope: Scope & { customer: string }, no: string): Promise<number | undefined>;
+  /** Those of these service requests that draw on a contract, and have ordered no work yet. */
+  unserved(scope: Scope, nos: string[]): Promise<string[]>;
   /** Undefined where its contract counted nothing when it was opened, or the ticket is outside the scope. */
   ofTicket(scope: Scope, no: string): Promise<TicketEntitlement | undefined>;
   /** What a migration, an upgrade or a regulation update (`regulation/{id}`) holds, by customer. With `hours`: what it would hold if it took that long. */

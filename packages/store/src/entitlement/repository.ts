@@ -138,6 +138,16 @@ export const entitlementRepository = ({ rows }: StoreContext): EntitlementReposi
       const found = await rows.holdings.find({ _id: { $in: ids }, customer }).toArray();
       return new Map(found.map((row) => [subjectOf(row), row.contract]));
     },
+    countsAt: async ({ tenant, customer }, no) =>
+      (await rows.holdings.findOne({ _id: `${tenant}/${no}/${customer}` }))?.at,
+
+    async unserved({ tenant }, nos) {
+      const found = await rows.holdings.find({ _id: { $in: nos.map((no) => `${tenant}/${no}`) } }).toArray();
+      return found
+        .filter(({ ticket, ordered = [], priced = [] }) => ordered.length === 0 && !priced.includes(ticket))
+        .map(({ ticket }) => ticket);
+    },
+
     async ofTicket({ tenant, customer }, no) {
       const row = await rows.holdings.findOne({ _id: `${tenant}/${no}` });
       return row && (customer === undefined || row.customer === customer) ? entitlementOf(row) : undefined;

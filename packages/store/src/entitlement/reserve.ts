@@ -2,6 +2,7 @@
 
 import { grant } from '@perennial/domain/entitlement/grants';
 import { openHolding } from '@perennial/domain/entitlement/open-counter';
+import { reserve } from '@perennial/domain/entitlement/reserve';
 import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
@@ -50,7 +51,9 @@ const overdraw = async (
 
 const take = (book: Book, { record, use, units, cause }: Reservation): EntitlementRefusal | undefined => {
   const counter = book.counterOf(record, use);
-  const outcome = reserveAtOpening(counter, openHolding(counter, record.no), units, use.clause.atZero);
+  // The desk's days are days on site, and most tickets need none.
+  const act = use.service === 'desk' && use.unit === 'days' ? reserve : reserveAtOpening;
+  const outcome = act(counter, openHolding(counter, record.no), units, use.clause.atZero);
   if (outcome.ok) {
     book.enter(record, use, { ...outcome, uncovered: 0 }, 'reserved', cause);
     return undefined;
@@ -99,6 +102,6 @@ export const reserveAll = (
     openings.flatMap(({ record, cause }): Reservation[] => {
       const contract = contractOf(record);
       const use = contract && useOf(contract, record);
-      return use ? [{ record, cause, use, units: unitsForeseen(use.unit, record) }] : [];
+      return use ? [{ record, cause, use, units: unitsForeseen(use, record) }] : [];
     }),
   );

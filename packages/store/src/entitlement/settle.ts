@@ -1,4 +1,5 @@
 /** Follows a ticket in the transaction of its flush: triage moves its share, closing draws it, cancelling gives it back. */
+
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { openHolding } from '@perennial/domain/entitlement/open-counter';
@@ -7,10 +8,12 @@ import { reserve } from '@perennial/domain/entitlement/reserve';
 import { ticketWork } from '@perennial/domain/entitlement/service-of';
 import { settle } from '@perennial/domain/entitlement/settle';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { isEnded } from '@perennial/domain/ticket/rules';
 import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { CalendarRepository } from '../ports.ts';
+import { continuedAs } from '../ticket/going-on.ts';
 import type { ContractRef, KnownContracts } from '../ticket/known-contracts.ts';
 import { asFarAs } from './as-far-as.ts';
 import {
@@ -24,7 +27,16 @@ import {
   type Ticket,
 } from './book.ts';
 import type { HoldingRow } from './holding-row.ts';
-import { heldUse, hoursOf, isExempt, type Use, unitsForeseen, unitsUsed, useOf } from './use-of.ts';
+import {
+  heldUse,
+  hoursOf,
+  isExempt,
+  type Use,
+  unitsForeseen,
+  unitsUsed,
+  useOf,
+  withOrdered,
+} from './use-of.ts';
 
 const kinds: ReadonlySet<string> = new Set([
   'triaged',
@@ -98,7 +110,7 @@ const count = (
   { ticket, use, row }: { ticket: Ticket; use: Use; row: HoldingRow | undefined },
   units: number,
 ): void => {
-  const verb = record.state === 'closed' ? 'drawn' : 'reserved';
+  const verb = isEnded(record.state) ? 'drawn' : 'reserved';
   // What a reopened ticket drew stays drawn until it is closed again.
   if (verb === 'reserved' && row?.holding.settled) return;
   const counter = book.counterOf(ticket, use);
@@ -115,22 +127,49 @@ const count = (
 
 const follow = async (book: Book, share: Share, { calendars }: Deps): Promise<void> => {
   const { record, held, asked, exempt } = share;
-  // A refiled ticket also returns what it drew when it was closed.
-  if (record.state === 'cancelled') return (record.refiledAs ? leave : giveBack)(book, share);
+  const { priced = [], ordered = [] } = held?.row ?? {};
+  const done = ordered.filter(({ isDone }) => isDone);
+  // Its work goes on in another ticket, so it also returns what it drew when it was closed.
+  if (continuedAs(record)) return leave(book, share);
+  if (record.state === 'cancelled')
+    return held && done.length > 0
+      ? count(book, share, held, withOrdered(held.use, 0, done))
+      : giveBack(book, share);
   const moves = held && (exempt || (asked && held.row.service !== asked.service));
   if (moves) leave(book, share);
   const now = held && !moves ? held : asked && { ticket: record, use: asked, row: undefined };
   if (!now) return;
-  const { priced = [] } = held?.row ?? {};
-  // Only hours can be divided between a priced visit and the rest of its ticket.
-  const isPaidFor =
-    priced.includes(record.no) || (priced.length > 0 && now.use.unit !== 'hours' && isCounted(now.use));
+  const isWhole = now.use.unit !== 'hours' && now.use.unit !== 'days' && isCounted(now.use);
+  // Only hours and days can be divided between a priced visit and the rest of its ticket.
+  const isPaidFor = priced.includes(record.no) || (priced.length > 0 && isWhole);
   const work = (record.work ?? []).filter(({ source = '' }) => !priced.includes(source));
   const units =
     record.state === 'closed'
       ? unitsUsed(now.use, { work }, await calendars.lookup(record.tenant, hoursOf(now.use)))
-      : unitsForeseen(now.use.unit, record);
-  count(book, share, now, isPaidFor ? 0 : units);
+      : unitsForeseen(now.use, record);
+  count(
+    book,
+    share,
+    now,
+    withOrdered(now.use, isPaidFor ? 0 : units, record.state === 'closed' ? done : ordered),
+  );
+};
+
+/** What was priced or ordered under a merged or refiled ticket goes along with its work. */
+const handOver = async ({ rows }: StoreContext, session: Session, { record, held }: Share): Promise<void> => {
+  const no = continuedAs(record);
+  const { priced = [], ordered = [] } = held?.row ?? {};
+  if (!no || priced.length + ordered.length === 0) return;
+  await rows.holdings.updateOne(
+    { _id: holdingId({ ...record, no }), customer: record.customer },
+    {
+      $addToSet: {
+        priced: { $each: priced.map((one) => (one === record.no ? no : one)) },
+        ordered: { $each: ordered },
+      },
+    },
+    { session },
+  );
 };
 
 /** Of a contract that counts nothing a ticket holds nothing, unless an earlier version of it did count. */
@@ -145,11 +184,12 @@ const mayCount = async (steps: Step[], contractsOf: KnownContracts): Promise<Ste
 
 /** One step per ticket. Absolute: a step that is repeated changes nothing. */
 export const followAll = async (
-  { rows }: StoreContext,
+  context: StoreContext,
   session: Session,
   given: Step[],
   deps: Deps,
 ): Promise<Entry[]> => {
+  const { rows } = context;
   const steps = await mayCount(given, deps.contractOf);
   if (steps.length === 0) return [];
   const ids = steps.map(({ record }) => holdingId(record));
@@ -163,5 +203,6 @@ export const followAll = async (
   const book = await openBook(rows, session, counters, known);
   for (const share of shares) await follow(book, share, deps);
   await book.write();
+  for (const share of shares) await handOver(context, session, share);
   return book.entries();
 };

@@ -49,9 +49,10 @@ const customization = (entitlement: object) => {
 };
 
 test('hours are foreseen by the estimate and used by the work, everything else is one unit', () => {
-  expect(unitsForeseen('hours', { estimate: { hours: 3 } })).toBe(3 * hour);
-  expect(unitsForeseen('hours', {})).toBe(0);
-  expect(unitsForeseen('days', { estimate: { hours: 3 } })).toBe(1);
+  expect(unitsForeseen({ unit: 'hours', service: 'desk' }, { estimate: { hours: 3 } })).toBe(3 * hour);
+  expect(unitsForeseen({ unit: 'hours', service: 'desk' }, {})).toBe(0);
+  expect(unitsForeseen({ unit: 'days', service: 'training' }, { estimate: { hours: 3 } })).toBe(1);
+  expect(unitsForeseen({ unit: 'days', service: 'desk' }, {})).toBe(0);
   const work = [{ from: openedAt, to: openedAt + 1, by: 'li-wei' }];
   const hours = customization({ unit: 'hours', amount: 40, per: 'quarter' });
   expect(unitsUsed(hours, { work }, () => undefined)).toBe(hour / 4);

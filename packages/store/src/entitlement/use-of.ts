@@ -6,12 +6,13 @@ import { currencyOf } from '@perennial/domain/contract/currency';
 import { periodAt } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { billableMs } from '@perennial/domain/entitlement/billable';
+import { daysOfHours, daysWorked } from '@perennial/domain/entitlement/days';
 import { openCounter, perOfClause } from '@perennial/domain/entitlement/open-counter';
 import type { Counter, Entitlement, ServiceClause, ServiceKey } from '@perennial/domain/entitlement/rules';
 import { ticketWork, type Work } from '@perennial/domain/entitlement/service-of';
 import type { Hours } from '@perennial/domain/sla/policy/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { HoldingRow } from './holding-row.ts';
+import type { HoldingRow, OrderedWork } from './holding-row.ts';
 
 export type Asks = Pick<
   TicketRecord,
@@ -28,6 +29,7 @@ export type Use = {
   period: string;
   /** The instant that `period` was chosen for. */
   at: number;
+  timeZone: string;
   clause: ServiceClause;
   /** Unused. */
   counter: Counter;
@@ -45,6 +47,7 @@ export const useAt = (contract: Contract, service: ServiceKey, clause: ServiceCl
     unit: entitlement.unit,
     period: period.name,
     at,
+    timeZone: contract.timeZone,
     clause,
     counter,
     ...(rate === undefined ? {} : { rate, currency: currencyOf(contract) }),
@@ -73,19 +76,47 @@ export const useOf = (contract: Contract, asks: Asks): Use | undefined =>
     ? useForWork(contract, ticketWork(asks.type, asks.requestKind), asks.openedAt)
     : undefined;
 
-/** Without an estimate nobody knows how many hours it will take. */
-export const unitsForeseen = (unit: Entitlement['unit'], { estimate }: Pick<TicketRecord, 'estimate'>) =>
-  unit === 'hours' ? (estimate?.hours ?? 0) * hourMs : 1;
+/** Without an estimate nobody knows how many hours it will take. Most desk tickets need no day on site. */
+export const unitsForeseen = (
+  { unit, service }: Pick<Use, 'unit' | 'service'>,
+  { estimate }: Pick<TicketRecord, 'estimate'>,
+): number => {
+  if (unit === 'hours') return (estimate?.hours ?? 0) * hourMs;
+  return unit === 'days' && service === 'desk' ? 0 : 1;
+};
+
+/** Of work without a work log. Unless it names its length, it counts as one hour or one day. */
+export const unitsOfWork = ({ unit }: Use, { hours, days }: Pick<OrderedWork, 'hours' | 'days'>): number => {
+  if (unit === 'hours') return Math.round((hours || 1) * hourMs);
+  return unit === 'days' ? (days ?? daysOfHours(hours ?? 0)) : 1;
+};
+
+/** A request draws at least what the work that it ordered would have. `own` is what it draws by itself. */
+export const withOrdered = (use: Use, own: number, ordered: readonly OrderedWork[]): number => {
+  if (use.unit !== 'hours' && use.unit !== 'days') return Math.max(own, Math.min(1, ordered.length));
+  // The work log stands for work that does not name its length.
+  const known = ordered.filter(({ hours, days }) => own === 0 || (hours ?? days) !== undefined);
+  return Math.max(
+    own,
+    known.reduce((sum, work) => sum + unitsOfWork(use, work), 0),
+  );
+};
 
 /** The business calendar that says which hours of work weigh more. */
 export const hoursOf = ({ clause: { entitlement } }: Use): Hours[] =>
   entitlement.unit === 'hours' && entitlement.hours ? [entitlement.hours] : [];
 
 export const unitsUsed = (
-  { clause: { entitlement } }: Use,
+  { clause: { entitlement }, service, timeZone }: Use,
   { work = [] }: Pick<TicketRecord, 'work'>,
   calendars: CalendarLookup,
 ): number => {
+  if (entitlement.unit === 'days')
+    return daysWorked(
+      timeZone,
+      // The desk's days are days on site.
+      work.filter(({ source = '' }) => service !== 'desk' || /-V\d+$/.test(source)),
+    );
   if (entitlement.unit !== 'hours') return 1;
   const { hours, factors } = entitlement;
   return billableMs(work, hours && { hours: businessHours(hours, calendars), factors });

@@ -136,7 +136,7 @@ export type CommandBodies = {
   /** `cancel`: a clock that is not breached yet counts as cancelled, not as met. Only a visit sets it. */
   'stop-clock': { clock: string; note?: string; cancel?: true };
   /** `source`: the visit or remote session. Each is logged once, and also on a closed ticket. */
-  'log-work': { from: number; to: number; note?: string; source?: string };
+  'log-work': { from: number; to: number; note?: string; source?: string; by?: string };
   /** `source` names what was changed: `contract/acme-2026`, `calendar/cn-office`. */
   'retarget': {
     terms: ContractTerms;

@@ -32,7 +32,6 @@ export const drawOf = ({
   customer,
   openedAt,
   hours,
-  days: Math.ceil(hours / 8),
   metered: true,
   serviceRequest,
   underContract: contract,

@@ -41,7 +41,7 @@ export const help = {
   'assessment open --assessor': 'who writes it and owns its actions',
   'assessment open --days': 'how many days of figures',
   'assessment open --hours': 'the effort in hours',
-  'assessment open --ticket': 'the service request that ordered it, and that draws instead',
+  'assessment open --ticket': 'the service request that ordered it, or none (default: the open one)',
   'assessment list': 'list assessments',
   'assessment list --contract': 'only this contract',
   'assessment list --state': 'only this state',

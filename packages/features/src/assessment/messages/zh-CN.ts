@@ -42,7 +42,7 @@ export const help = {
   'assessment open --assessor': '评估人，也是改进措施的责任人',
   'assessment open --days': '取最近多少天的数据',
   'assessment open --hours': '投入工时',
-  'assessment open --ticket': '发起该评估的服务请求，额度改由其扣减',
+  'assessment open --ticket': '对应的服务请求，没有则填 none（默认取未关闭的那一个）',
   'assessment list': '列出评估',
   'assessment list --contract': '仅限该合同',
   'assessment list --state': '仅限该状态',

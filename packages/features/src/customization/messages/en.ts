@@ -53,7 +53,7 @@ export const help = {
   'customization request': 'request a customization',
   'customization --title': 'title',
   'customization --description': 'what is needed',
-  'customization --ticket': 'the service request that ordered it, and that draws instead',
+  'customization --ticket': 'the service request that ordered it, or none (default: the open one)',
   'customization list': 'list customizations',
   'customization --state': 'only this state',
   'customization show': 'show a customization',

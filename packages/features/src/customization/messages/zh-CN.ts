@@ -52,7 +52,7 @@ export const help = {
   'customization request': '申请定制开发',
   'customization --title': '标题',
   'customization --description': '需求说明',
-  'customization --ticket': '发起本次定制的服务请求，由其扣减额度',
+  'customization --ticket': '对应的服务请求，没有则填 none（默认取未关闭的那一个）',
   'customization list': '列出定制开发',
   'customization --state': '仅限此状态',
   'customization show': '查看定制开发',

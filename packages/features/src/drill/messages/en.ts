@@ -48,7 +48,7 @@ export const help = {
   'drill <no>': 'drill number, e.g. DR-1001',
   'drill request': 'request a drill, which starts when the customer approves it',
   'drill request <site>': 'site ID',
-  'drill request --ticket': 'drill request that has already drawn on the contract',
+  'drill request --ticket': 'the service request that ordered it, or none (default: the open one)',
   'drill record': 'record a manual drill, which counts when the customer confirms it',
   'drill record <site>': 'site ID',
   'drill record --outcome': 'whether the backup restored and its data was right',

@@ -46,7 +46,7 @@ export const help = {
   'drill <no>': '演练编号，如 DR-1001',
   'drill request': '发起演练，客户批准后开始',
   'drill request <site>': '站点 ID',
-  'drill request --ticket': '已占用合同额度的演练服务请求',
+  'drill request --ticket': '对应的服务请求，没有则填 none（默认取未关闭的那一个）',
   'drill record': '登记人工演练，客户确认后生效',
   'drill record <site>': '站点 ID',
   'drill record --outcome': '备份是否恢复成功且数据正确',

@@ -28,7 +28,8 @@ const contractWith = async (id: string, clauses: Parameters<typeof allServices>[
 };
 const one = { included: true, entitlement: { unit: 'count', amount: 1, per: 'year' } };
 const openTicket = async (over: object) => (await m.say('mo', 'POST', '/v1/tickets', aBody(over))).json.no;
-const migrate = (over: object = {}) => m.say('ann', 'POST', '/v1/migrations', { plan: aPlan(), ...over });
+const migrate = (over: object = {}) =>
+  m.say('ann', 'POST', '/v1/migrations', { plan: aPlan(), ticket: 'none', ...over });
 
 test('tickets can move each of the twelve counters, and a request is not service desk work', async () => {
   const used = await contractWith('acme-a', {});
@@ -42,6 +43,10 @@ test('a migration beyond the limit is refused, unless the request that holds the
   const used = await contractWith('acme-b', { migration: one });
   const ticket = await openTicket({ type: 'request', requestKind: 'migration' });
   expect(await migrate()).toMatchObject({ status: 409, json: { code: 'entitlement.exhausted' } });
+  expect((await migrate({ ticket: undefined })).json).toMatchObject({
+    errors: [{ code: 'whichRequest' }],
+    allowed: expect.arrayContaining([ticket, 'none']),
+  });
   const other = await openTicket({ type: 'request', requestKind: 'drill' });
   expect(await migrate({ ticket: other })).toMatchObject({
     status: 422,
@@ -61,7 +66,7 @@ test('a migration shows what is billed for it, or requests the approval that the
 
 test('a regulation update draws once, and a refused one opens no change', async () => {
   const used = await contractWith('acme-e', { compliance: one });
-  const add = (id: string) =>
+  const add = (id: string, over = {}) =>
     m.say('ann', 'POST', '/v1/regulations', {
       id,
       title: { zh: 'UDI 三期', en: 'UDI, phase 3' },
@@ -69,6 +74,8 @@ test('a regulation update draws once, and a refused one opens no change', async 
       effectiveOn: '2026-06-01',
       customers: ['acme'],
       change: { impact: 'labels', rollbackPlan: 'print the old ones' },
+      ticket: 'none',
+      ...over,
     });
   for (const _ of ['first', 'repeated'])
     expect((await add('udi-3')).json.entitlements).toMatchObject([{ service: 'compliance', drawn: 1 }]);
@@ -78,6 +85,8 @@ test('a regulation update draws once, and a refused one opens no change', async 
   const unlimited = await contractWith('acme-f', {});
   await add('udi-4');
   expect((await unlimited()).compliance).toBe(1);
+  await add('udi-5', { ticket: await openTicket({ type: 'request', requestKind: 'compliance' }) });
+  expect((await unlimited()).compliance, 'the request draws in its place').toBe(2);
 });
 
 test('a migration and its reloads use one unit', async () => {

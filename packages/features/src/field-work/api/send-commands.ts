@@ -4,6 +4,7 @@ import { DomainError, httpStatus } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
 import type { RecordRepository } from '@perennial/store/record/repository';
+import { ticketGoingOn } from '@perennial/store/ticket/going-on';
 import type { UseCaseDeps } from '../../deps.ts';
 import { envelopeOf } from '../../ticket/actions/envelope.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
@@ -20,7 +21,8 @@ const sendOne = async (
   { name, body, id, actor, at }: QueuedCommand,
 ): Promise<{ timeLogged?: boolean; arrivalDueAt?: number }> => {
   try {
-    const { record } = await findTicket(deps.store, scope, no);
+    const goingOn = name === 'log-work' ? await ticketGoingOn(deps.store.tickets, scope, no) : undefined;
+    const record = goingOn ?? (await findTicket(deps.store, scope, no)).record;
     // The commands of one step are one action. Their ids differ only in the last part.
     const requestId = id.slice(0, id.lastIndexOf('/'));
     const envelope = envelopeOf(name, { id, actor, receivedAt: at, requestId }, body);

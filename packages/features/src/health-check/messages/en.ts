@@ -44,7 +44,7 @@ export const help = {
   'health-check --site': 'site ID',
   'health-check run --reviewer': 'role that signs the report (default: engineer)',
   'health-check run': 'check a contract’s sites now',
-  'health-check --ticket': 'the service request that ordered it, and that draws instead',
+  'health-check --ticket': 'the service request that ordered it, or none (default: the open one)',
   'health-check list': 'list health checks',
   'health-check show': 'show a health check’s results',
   'health-check report': 'save the report',

@@ -45,7 +45,7 @@ export const help = {
   'health-check --site': '站点 ID',
   'health-check run --reviewer': '报告签署角色（默认：engineer）',
   'health-check run': '立即巡检合同下的站点',
-  'health-check --ticket': '发起本次巡检的服务请求，由其扣减额度',
+  'health-check --ticket': '对应的服务请求，没有则填 none（默认取未关闭的那一个）',
   'health-check list': '列出巡检',
   'health-check show': '查看巡检结果',
   'health-check report': '保存巡检报告',

@@ -29,7 +29,12 @@ const textOf = ({ subject = '', text }: InboundMessage): string => `${subject}\n
 const inherited = ({ followUp }: Clues, field: 'site' | 'module'): string | undefined =>
   followUp && sourceOf(followUp, field) !== 'unknown' ? followUp[field] : undefined;
 
-const siteOf = (clues: Clues, sites: readonly Site[]): Sourced<string> => {
+/** `isCovered`: whether a contract is in force for the site. */
+const siteOf = (
+  clues: Clues,
+  sites: readonly Site[],
+  isCovered: (site: Site) => boolean,
+): Sourced<string> => {
   const { message, sender, customer, facts } = clues;
   if (facts.site) return [facts.site, 'stated'];
   const withId = (id: string | undefined): Site | undefined => sites.find((one) => one.id === id);
@@ -41,7 +46,11 @@ const siteOf = (clues: Clues, sites: readonly Site[]): Sourced<string> => {
   const likely = named.length > 0 ? onlyOne(named) : usual;
   if (certain && named.length < 2 && (likely ?? certain) === certain) return [certain.id, 'stated'];
   if (likely) return [likely.id, 'inferred'];
-  const fallback = usual ?? named[0] ?? withId(customer.ticketDefaults?.site) ?? productive[0] ?? sites[0];
+  const guesses = [
+    usual ?? [],
+    named.length > 0 ? named : [withId(customer.ticketDefaults?.site) ?? [], productive, sites].flat(),
+  ].flat();
+  const fallback = guesses.find(isCovered) ?? guesses[0];
   if (!fallback) throw invalidField('/site', 'required', msg('inbound.noSite', { customer: customer.id }));
   return [fallback.id, 'unknown'];
 };
@@ -78,7 +87,11 @@ export const inferContext = async (
   isOutage: boolean,
 ): Promise<{ site: string; module: string; impact: Impact; dataScope?: string; sources: FieldSources }> => {
   const { sites, modulesAt } = await choicesOf(store, vendorScope(clues.message), clues.customer.id);
-  const [site, siteSource] = siteOf(clues, sites);
+  const { message, customer } = clues;
+  const contracts = await Promise.all(
+    sites.map(({ id }) => store.contracts.inForce(vendorScope(message), customer.id, message.receivedAt, id)),
+  );
+  const [site, siteSource] = siteOf(clues, sites, (one) => contracts[sites.indexOf(one)] !== undefined);
   const [module, moduleSource] = moduleOf(clues, modulesAt(site));
   const [impact, impactSource] = impactOf(clues, isOutage);
   const patterns = modulesAt(site).flatMap(({ numberPatterns = [] }) => numberPatterns);

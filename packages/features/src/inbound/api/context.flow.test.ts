@@ -226,3 +226,13 @@ test('the level can be read before a ticket is sent', async () => {
   const { json } = await box.li.get('/ticket-level?site=cd&module=finance&impact=module&urgency=critical');
   expect([json.level, Date.parse(json.dueAt)]).toEqual(['P1', clock.now + hour]);
 });
+
+test('a site is guessed among those that have a contract', async () => {
+  const { version: _, ...contract } = await store.contracts.get(lead, 'acme-2026');
+  await store.contracts.put(
+    lead,
+    { ...contract, sites: ['cd'] },
+    { reason: 'only the warehouse', effectiveFrom: clock.now },
+  );
+  expect(await mailed('打印不出来')).toMatchObject({ site: 'cd', sources: { site: 'unknown' } });
+});

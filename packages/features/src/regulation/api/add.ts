@@ -11,7 +11,7 @@ import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
 import type { Routes } from '../../api-deps.ts';
 import { requirePerson } from '../../approval/api/index.ts';
-import { runEntitlements, withinContracts } from '../../entitlement/api/index.ts';
+import { meteringOf, runEntitlements, withinContracts } from '../../entitlement/api/index.ts';
 import { authorOf } from '../../people/actions/name-of.ts';
 import type { Store } from '../../store.ts';
 import { requireKnown } from '../../training/actions/references.ts';
@@ -97,11 +97,13 @@ export const addRegulationRoute: Routes = (app, deps) => {
       await requireKnown(store, scope, { affects });
       const concerned = await concernedBy(store, scope, body);
       const author = await authorOf(store, scope);
+      const customers = [...concerned.keys()];
+      const metering = await meteringOf(deps, scope, { ticket: body.ticket, kind: 'compliance', customers });
       await withinContracts(
         deps,
         scope,
         openedAt,
-        store.drawForRegulation(scope, { id, openedAt }, [...concerned.keys()]),
+        store.drawForRegulation(scope, { id, openedAt, ...metering }, customers),
       );
       await draftRelease(store, scope, body);
       const changes: { customer: string; no: string }[] = [];

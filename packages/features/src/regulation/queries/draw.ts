@@ -7,15 +7,16 @@ import type { DrawForRegulation } from './port.ts';
 
 export const drawForRegulation =
   ({ rows, transact, now }: StoreContext, meter: Meter): DrawForRegulation =>
-  (scope, { id, openedAt }, customers) =>
+  (scope, { id, ...metering }, customers) =>
     transact(async (session) => {
       const { tenant } = scope;
       if (await rows.regulations.findOne({ _id: `${tenant}/${id}` }, { session })) return;
-      const run = { tenant, no: `regulation/${id}`, openedAt, metered: true } as const;
+      const run = { tenant, no: `regulation/${id}`, ...metering };
       // An earlier attempt may have drawn and then failed before the regulation was stored.
       const drawn = await rows.holdings.distinct('customer', holdingsOfRun(run), { session });
       const rest = customers.filter((customer) => !drawn.includes(customer));
-      if ((await meter.reserve(session, scope, run, regulationWork, rest)) === 0) return;
+      const reserved = await meter.reserve(session, scope, run, regulationWork, rest);
+      if (reserved === 0 && !run.serviceRequest) return;
       await meter.settle(session, run, regulationWork, { customers: rest, served: rest });
       const noted = { type: 'regulation', id, action: 'regulation.counted', at: now(), record: run };
       await appendAudit(rows, session, [entryOf(scope, noted)]);

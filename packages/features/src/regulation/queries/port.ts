@@ -1,3 +1,4 @@
+import type { Metering } from '@perennial/domain/entitlement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Regulation } from '../rules.ts';
 
@@ -7,6 +8,6 @@ import type { Regulation } from '../rules.ts';
  */
 export type DrawForRegulation = (
   scope: Scope,
-  regulation: Pick<Regulation, 'id' | 'openedAt'>,
+  regulation: Pick<Regulation, 'id' | 'openedAt'> & Metering,
   customers: string[],
 ) => Promise<void>;

@@ -13,6 +13,7 @@ import { linkId } from '@perennial/store/inbound/row';
 import { filesOf } from '../queries/files.ts';
 import { giveCommand } from './give-command.ts';
 import { moduleOf } from './module-of.ts';
+import { moveWork } from './move-work.ts';
 import { type OpenRequest, openTicket } from './open-ticket.ts';
 import { copySteps, isListedFor, type Refiling, stepsToCopy } from './refile-steps.ts';
 import { clockStart } from './reported-at.ts';
@@ -98,7 +99,7 @@ export const refileTicket = async (refiling: Refiling): Promise<TicketRecord> =>
   await checkRequester(refiling);
   const events = await stepsToCopy(refiling);
   const opened = begun ?? (await openTicket(deps, scope, await requestOf(refiling), now(), key)).record;
-  const ticket = await copySteps(refiling, opened, events);
+  const ticket = await moveWork(deps, old, await copySteps(refiling, opened, events), scope);
   if (ticket.customer !== old.customer) await unlinkSender(refiling, `${old.no} → ${ticket.no}`);
   const { locale = 'zh-CN' } = (await store.registers.get(scope, 'customers', old.customer)) ?? {};
   await giveCommand(deps, old, {

@@ -13,6 +13,7 @@ import type { UseCaseDeps } from '../../deps.ts';
 import { withoutRemovedCc } from '../queries/removed-cc.ts';
 import { earlierClocks } from './earlier-clocks.ts';
 import { giveCommand } from './give-command.ts';
+import { moveWork } from './move-work.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'command' | 'now'>;
 
@@ -102,7 +103,7 @@ export const mergeTickets = async (
   const addresses = [requester.email?.toLowerCase() ?? [], cc, subscribers].flat();
   const running = merged.clocks.filter(({ name }) => merged.merged?.clocks?.includes(name));
   const own = target.requester.email?.toLowerCase();
-  await giveCommand(deps, target, {
+  const absorbed = await giveCommand(deps, target, {
     ...secondHalfOf(envelope, no),
     name: 'absorb',
     body: {
@@ -119,5 +120,6 @@ export const mergeTickets = async (
       sla: { level, openedAt, clocks: await earlierClocks(deps, running, target) },
     },
   });
+  await moveWork(deps, merged, absorbed, envelope);
   return merged;
 };

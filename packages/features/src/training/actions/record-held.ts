@@ -1,4 +1,5 @@
 /** Records a training that has been held, with its price or its use of the allowance. */
+
 import { contractForService } from '@perennial/domain/contract/for-service';
 import { invalidField } from '@perennial/domain/errors';
 import { listPeople } from '@perennial/domain/people/list';
@@ -8,14 +9,23 @@ import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
 import type { Draw } from '@perennial/store/entitlement/draws';
 import { authorOf } from '../../people/actions/name-of.ts';
-import { chargeFor, contractToCharge, priceOf } from '../../statement/actions/price.ts';
+import { priceOf } from '../../statement/actions/price.ts';
 import type { NewHeldTraining } from '../model.ts';
 import type { HeldTraining } from '../rules.ts';
+import { recordAttendance } from './attendance.ts';
 import type { TrainingDeps } from './deps.ts';
 
 type Deps = Pick<TrainingDeps, 'store' | 'now'>;
 
-export const drawOfHeld = ({ tenant, no, customer, openedAt, countsAt, hours }: HeldTraining): Draw => ({
+export const drawOfHeld = ({
+  tenant,
+  no,
+  customer,
+  openedAt,
+  countsAt,
+  hours,
+  ticket,
+}: HeldTraining): Draw => ({
   tenant,
   no,
   customer,
@@ -23,8 +33,15 @@ export const drawOfHeld = ({ tenant, no, customer, openedAt, countsAt, hours }: 
   deliveredAt: countsAt,
   metered: true,
   hours,
+  ...(ticket !== undefined && { serviceRequest: { no: ticket, customer } }),
   work: { service: 'training', kind: 'training' },
 });
+
+type Attendee = HeldTraining['attendees'][number];
+
+/** Two people of the register may share a name. */
+const isSamePerson = (a: Attendee, b: Attendee): boolean =>
+  a.person !== undefined && b.person !== undefined ? a.person === b.person : a.name === b.name;
 
 const attendeesOf = async (
   { store }: Deps,
@@ -43,14 +60,14 @@ const attendeesOf = async (
   return [...picked, ...names.map((name) => ({ name }))];
 };
 
+/** The customer, the title and the day identify a training. Recording it again adds those who were missing. */
 export const recordHeld = async (deps: Deps, scope: Scope, body: NewHeldTraining): Promise<HeldTraining> => {
   const { store, now } = deps;
-  const { customer, title, heldOn, hours, price, currency } = body;
+  const { customer, title, heldOn, hours, price, currency, ticket } = body;
   if (!(await store.registers.get(scope, 'customers', customer)))
     throw invalidField('/customer', 'unknown', msg('customer.notFound', { customer }));
   const [{ timeZone = defaultTimeZone } = {}] = await store.contracts.list({ ...scope, customer });
   const countsAt = instantOn(timeZone, heldOn);
-  if (countsAt > now()) throw invalidField('/heldOn', 'range', msg('statement.future'));
   const terms = contractForService(await store.contracts.allInForce(scope, customer, countsAt), 'training');
   if ((price ?? hours) === undefined && terms?.services?.training.entitlement.unit === 'hours')
     throw invalidField('/hours', 'required', msg('training.hoursCount'));
@@ -61,21 +78,34 @@ export const recordHeld = async (deps: Deps, scope: Scope, body: NewHeldTraining
     heldOn,
     countsAt,
     hours,
+    ticket,
     attendees,
     by,
     state: 'held',
     openedAt: now(),
   } as const;
   const record = await store.heldTrainings.create(scope, draft, 'recorded', async (session, held) => {
-    if (price === undefined) return store.draws.settle(session, drawOfHeld(held), true);
-    const charge = chargeFor(held, await contractToCharge(deps, scope, held, currency), { price }, now());
-    await (await store.accountItems.within(session)).insertAll(scope, [charge], 'recorded');
+    await recordAttendance(
+      deps,
+      session,
+      scope,
+      { held: { at: countsAt, path: '/heldOn' }, attendees: [] },
+      {
+        draws: [drawOfHeld(held)],
+        price: price === undefined ? undefined : { work: held, amount: price, currency },
+      },
+    );
   });
   // A repeat returns the first record, which must not pass for one with other hours or another price.
   if (
-    record.hours !== hours ||
+    (hours !== undefined && record.hours !== hours) ||
     (price !== undefined && (await priceOf(store, scope, record.no))?.amount !== price)
   )
     throw invalidField('/title', 'duplicate', msg('training.recordedAlready', { no: record.no }));
-  return record;
+  const completed = await store.heldTrainings.update(scope, record.no, (old) => {
+    const missing = attendees.filter((one) => !old.attendees.some((known) => isSamePerson(known, one)));
+    if (missing.length === 0) return undefined;
+    return { record: { ...old, attendees: [...old.attendees, ...missing] }, action: 'updated' };
+  });
+  return completed ?? record;
 };

@@ -1,6 +1,5 @@
 /** Records a session's attendance and scores. Whoever reaches the pass mark gets a training record. */
-import { may } from '@perennial/domain/access/policy';
-import { requiredCourse } from '@perennial/domain/access/training';
+
 import { DomainError, invalid, invalidField } from '@perennial/domain/errors';
 import type { TrainingRecord } from '@perennial/domain/people/roles';
 import type { TaughtRevision } from '@perennial/domain/people/training/rules';
@@ -13,6 +12,7 @@ import type { SessionResults } from '../model.ts';
 import { trainingFacts } from '../queries/facts.ts';
 import { standingsAt } from '../rules/competence.ts';
 import { type TrainingSession, versionAt } from '../rules.ts';
+import { type Attendance, checkAttendance, recordAttendance } from './attendance.ts';
 import type { TrainingDeps } from './deps.ts';
 import { drawsOf, requirePlanned } from './schedule.ts';
 
@@ -27,12 +27,17 @@ const taughtOf = (
   return revision ? [{ no: document.no, revision: revision.number, hash: revision.content.sha256 }] : [];
 };
 
-const requireComplete = ({ actor }: Scope, { attendees }: TrainingSession, results: SessionResults): void => {
+const attendanceOf = ({ startsAt, course }: TrainingSession, results: SessionResults): Attendance => ({
+  held: { at: startsAt, path: '' },
+  course,
+  attendees: results.map(({ person }, i) => ({ person, path: `/results/${i}/person` })),
+});
+
+const requireComplete = ({ attendees }: TrainingSession, results: SessionResults): void => {
   const people = attendees.map(({ person }) => person);
   const errors = [
     ...results.flatMap(({ person }, i) => {
       const path = `/results/${i}/person`;
-      if (person === actor.id) return { path, code: 'self', ...msg('person.ownTraining') };
       const isFirst = results.findIndex((one) => one.person === person) === i;
       return people.includes(person) && isFirst
         ? []
@@ -55,10 +60,8 @@ export const checkResults = (
   const { no, startsAt } = found;
   requirePlanned(found);
   if (startsAt > now) throw new DomainError('record.illegalTransition', msg('training.notStarted', { no }));
-  // A record of such a course lets its holder sign, so a trainer alone must not be able to make one.
-  if (Object.values(requiredCourse).includes(found.course) && !may(scope, 'training.write'))
-    throw new DomainError('auth.forbidden', msg('training.gatesRoles', { course: found.course }));
-  requireComplete(scope, found, results);
+  checkAttendance(scope, attendanceOf(found, results), now);
+  requireComplete(found, results);
 };
 
 export const recordResults = async (
@@ -126,8 +129,8 @@ export const recordResults = async (
       };
     },
     async (session, held) => {
-      for (const record of records) await store.identity.training.add(scope, record, session);
-      for (const draw of drawsOf(held)) await store.draws.settle(session, draw, true);
+      const outcome = { certificates: records, draws: drawsOf(held) };
+      await recordAttendance({ store, now }, session, scope, attendanceOf(held, results), outcome);
     },
   );
 };

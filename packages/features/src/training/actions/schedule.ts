@@ -1,9 +1,11 @@
 /** Plans, changes and cancels training sessions. */
 
+import { daysWorked } from '@perennial/domain/entitlement/days';
 import { DomainError, invalid, invalidField } from '@perennial/domain/errors';
 import { withRows } from '@perennial/domain/people/edit-list';
 import { listPeople, type PeopleRows } from '@perennial/domain/people/list';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
 import type { Session } from '@perennial/store/core/transaction';
 import type { Draw } from '@perennial/store/entitlement/draws';
@@ -39,6 +41,7 @@ export const drawsOf = ({
           underContract: contract,
           metered: true,
           hours: minutes / 60,
+          days: daysWorked(defaultTimeZone, [{ from: startsAt, to: startsAt + minutes * 60_000 }]),
           ...(ticket !== undefined && { serviceRequest: { no: ticket, customer } }),
           work: { service: 'training', kind: 'training' },
         },

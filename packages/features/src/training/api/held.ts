@@ -6,8 +6,11 @@ import { addReadRoutes, tagOf } from '@perennial/feature-kit/record/read-routes'
 import { requireAction } from '@perennial/service-kit/may';
 import { instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
+import type { Session } from '@perennial/store/core/transaction';
+import type { Draw } from '@perennial/store/entitlement/draws';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
+import { meteringOf } from '../../entitlement/api/index.ts';
 import { priceOf, reversePrice } from '../../statement/actions/price.ts';
 import { addPriceRoutes } from '../../statement/api/index.ts';
 import { drawOfHeld, recordHeld } from '../actions/record-held.ts';
@@ -22,6 +25,7 @@ const schema = model('HeldTraining', {
   title: z.string(),
   heldOn: z.string(),
   hours: z.number().optional(),
+  ticket: z.string().optional().describe('The service request that ordered it'),
   attendees: z.array(z.object({ name: z.string(), person: z.string().optional() })),
   state: z.enum(['held', 'cancelled']),
   price: z.int().optional(),
@@ -36,6 +40,10 @@ export const heldRoutes: Routes = (app, deps) => {
     const { amount: price, currency } = (await priceOf(store, scope, record.no)) ?? {};
     return { ...record, price, currency };
   };
+  const release = async (session: Session, scope: Scope, draw: Draw): Promise<void> => {
+    await store.draws.settle(session, draw, false);
+    if (draw.serviceRequest) await store.draws.excludePriced(session, scope, draw.serviceRequest.no);
+  };
   const target = { type: heldTraining, records: store.heldTrainings, view: { schema, of } };
   addReadRoutes(app, heldTraining, store.heldTrainings, target.view);
   route(app, {
@@ -43,7 +51,8 @@ export const heldRoutes: Routes = (app, deps) => {
     path: '/v1/held-trainings',
     permission: 'course.write',
     summary: 'Record a training that was held, without a course or marks',
-    description: 'The same customer, title, day and attendees again return the first one.',
+    description:
+      'The same customer, title and day again return the first one, with any further attendees added.',
     tag: tagOf(heldTraining),
     body: newHeldTraining,
     response: schema,
@@ -51,7 +60,16 @@ export const heldRoutes: Routes = (app, deps) => {
     handle: async (c, { readBody, respond }) => {
       const [{ scope }, body] = [c.var, await readBody()];
       if (body.price !== undefined) requireAction(scope, 'price.write');
-      return respond(await of(await recordHeld(deps, scope, body), scope), 201);
+      const { ticket, customer } = body;
+      const { serviceRequest } = await meteringOf(deps, scope, {
+        ticket,
+        kind: 'training',
+        customers: [customer],
+      });
+      return respond(
+        await of(await recordHeld(deps, scope, { ...body, ticket: serviceRequest?.no }), scope),
+        201,
+      );
     },
   });
   addAction(app, target, {
@@ -65,12 +83,13 @@ export const heldRoutes: Routes = (app, deps) => {
     async also(session, { scope, old }) {
       await store.draws.settle(session, drawOfHeld(old), false);
       await reversePrice(deps, session, scope, old.no);
+      if (old.ticket) await store.draws.includeAgain(session, scope, old.ticket);
     },
   });
   addPriceRoutes(app, deps, {
     ...target,
     workOf: (record) => (record.state === 'held' ? record : undefined),
-    release: (session, _, record) => store.draws.settle(session, drawOfHeld(record), false),
+    release: (session, scope, record) => release(session, scope, drawOfHeld(record)),
   });
   addPriceRoutes(app, deps, {
     type: trainingSession,
@@ -78,8 +97,7 @@ export const heldRoutes: Routes = (app, deps) => {
     workOf: ({ no, title, customer, contract, state }) =>
       state === 'held' && customer ? { no, title, customer, contract } : undefined,
     async release(session, scope, record) {
-      for (const draw of drawsOf(record)) await store.draws.settle(session, draw, false);
-      if (record.ticket) await store.draws.excludePriced(session, scope, record.ticket);
+      for (const draw of drawsOf(record)) await release(session, scope, draw);
     },
   });
 };

@@ -10,6 +10,7 @@ import { list, present } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
+import { recordAttendance } from '../actions/attendance.ts';
 import { recordSchema } from './index.ts';
 
 const instant = z.iso.datetime({ offset: true }).transform((iso) => Date.parse(iso));
@@ -59,16 +60,20 @@ export const manualRecordRoutes: Routes = (app, { store, now }) => {
     handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const record = await readBody();
-      if (record.date > now())
-        throw invalid([{ path: '/date', code: 'range', ...msg('person.trainingInFuture') }]);
-      if (record.person === scope.actor.id)
-        throw invalid([{ path: '/person', code: 'self', ...msg('person.ownTraining') }]);
+      const { person, course, date } = record;
       if (!(await store.registers.get(scope, 'people', record.person)))
         throw invalid([
           { path: '/person', code: 'unknown', ...msg('person.notFound', { person: record.person }) },
         ]);
-      const recorded = { by: scope.actor.id, at: now() };
-      return respond(view(await store.identity.training.add(scope, { ...record, recorded })), 201);
+      const [certificate] = await recordAttendance(
+        { store, now },
+        undefined,
+        scope,
+        { held: { at: date, path: '/date' }, course, attendees: [{ person, path: '/person' }] },
+        { certificates: [{ ...record, recorded: { by: scope.actor.id, at: now() } }] },
+      );
+      if (!certificate) throw new Error(`The training of ${person} was not stored.`);
+      return respond(view(certificate), 201);
     },
   });
 };

@@ -120,12 +120,12 @@ export const sessionRoutes: Routes = (app, deps) => {
     handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       const body = await readBody();
-      await meteringOf(deps, scope, {
+      const { serviceRequest } = await meteringOf(deps, scope, {
         ticket: body.ticket,
         kind: 'training',
-        customers: [body.customer ?? ''],
+        customers: body.customer === undefined ? [] : [body.customer],
       });
-      const planning = planSession(deps, scope, body, requestOf(c, body));
+      const planning = planSession(deps, scope, { ...body, ticket: serviceRequest?.no }, requestOf(c, body));
       return respond(await announce(scope, await withinContracts(deps, scope, receivedAt, planning)), 201);
     },
   });

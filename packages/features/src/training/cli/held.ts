@@ -31,6 +31,7 @@ export const addHeld: AddCommands = (parent, cli) => {
     hours: { flags: '--hours <n>', parse: decimal },
     people: repeated('--attendee <person>'),
     names: repeated('--name <text>'),
+    ticket: '--ticket <no>',
     price: number('--price <minor-units>'),
   });
   record.action(() => cli.print(intake.post('/v1/held-trainings', { body: recorded() }), sheet));

@@ -84,6 +84,28 @@ export const Refusal = ({ error, elsewhere = problemOf(error)?.errors ?? [] }: R
   );
 };
 
+/** Any form that starts work may be asked which of the customer's open requests ordered it. */
+export const RequestChoice = ({
+  error,
+  onChoose,
+}: {
+  error: Error | null;
+  onChoose: (ticket: string) => void;
+}) => {
+  const t = useT();
+  const { errors, allowed = [] } = problemOf(error) ?? {};
+  if (errors?.[0]?.code !== 'whichRequest') return null;
+  return (
+    <Group gap="xs">
+      {allowed.map((ticket) => (
+        <Button key={ticket} size="xs" variant="default" onClick={() => onChoose(ticket)}>
+          {ticket === 'none' ? t('form.noneOfThese') : ticket}
+        </Button>
+      ))}
+    </Group>
+  );
+};
+
 const stuck = {
   pos: 'sticky' as const,
   bottom: 0,
@@ -139,9 +161,9 @@ export const FieldsForm = <B extends object, T>(props: Props<B, T>) => {
   // `isPending` disables the button only at the next render, which a double click can beat.
   const isSending = useRef(false);
   const { mutate, isPending, error } = useMutation({
-    mutationFn: () =>
+    mutationFn: (ticket: string | undefined) =>
       edits === undefined
-        ? props.send(props.form.bodyOf(values), key, absentEtag)
+        ? props.send({ ...props.form.bodyOf(values), ...(ticket && { ticket }) }, key, absentEtag)
         : sendEdit(edits, changes, sendUnlessChanged),
     onSuccess: () => {
       if (!props.keepDraft) state.deleteDraft();
@@ -184,6 +206,7 @@ export const FieldsForm = <B extends object, T>(props: Props<B, T>) => {
           {error && !isConflict && (faults.length === 0 || elsewhere.length > 0) ? (
             <Refusal error={error} elsewhere={elsewhere} />
           ) : null}
+          <RequestChoice error={error} onChoose={(ticket) => mutate(ticket, { onSuccess: onDone })} />
           <Group justify="flex-end">
             {onBack ? (
               <Button variant="default" onClick={onBack}>
