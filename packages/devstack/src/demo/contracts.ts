@@ -119,14 +119,3 @@ export const pastContract = (from: string, calendar: number): DemoContract => {
 
 export const demoContracts = (year: number): ContractOf<Hours>[] =>
   demoDrafts(`${year}-01-01`, 1).map(({ contract }) => contract);
-
-export const renewedContract = (file: unknown, calendar: number): DemoContract => {
-  const { contract: draft } = sound('renewal', checkContract(file));
-  return {
-    draft,
-    contract: sound(
-      draft.id,
-      pinCalendars(draft, () => calendar),
-    ).contract,
-  };
-};

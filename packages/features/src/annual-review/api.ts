@@ -8,7 +8,7 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { contractSourceSchema } from '../contract/api/index.ts';
-import { answerProposal } from './actions/decide.ts';
+import { acceptProposal, declineProposal } from './actions/decide.ts';
 import { submitReview } from './actions/submit.ts';
 import { reviewSchema, whatIfSchema } from './api/responses.ts';
 import { reviewBody, whatIfBody } from './model.ts';
@@ -25,10 +25,14 @@ const viewOf = (review: AnnualReview) => {
 const answers = {
   accept: {
     summary: 'Choose an option of the renewal proposal',
-    description: 'The customer’s owner is asked to sign it. The signature drafts next year’s contract.',
+    description:
+      'It is offered to the customer’s owner as a renewal, whose confirmation creates or amends the contract.',
     body: closed({ option: z.int().min(1).optional().describe('Default: the first that is offered') }),
   },
-  decline: { summary: 'Decline the renewal proposal', body: closed({ reason: reasonText }) },
+  decline: {
+    summary: 'Decline the renewal proposal, and end its open offer',
+    body: closed({ reason: reasonText }),
+  },
 };
 
 export const routes: Routes = (app, deps) => {
@@ -81,7 +85,11 @@ export const routes: Routes = (app, deps) => {
         const { scope } = c.var;
         const review = await findRecord(store.annualReviews, scope, c.req.param('no') ?? '');
         const answer = await readBody();
-        return respond(viewOf(await answerProposal(deps, scope, review, answer)));
+        const answering =
+          'reason' in answer
+            ? declineProposal(deps, scope, review, answer.reason)
+            : acceptProposal(deps, scope, review, answer.option);
+        return respond(viewOf(await answering));
       },
     });
 
@@ -89,9 +97,7 @@ export const routes: Routes = (app, deps) => {
     method: 'get',
     path: '/v1/annual-reviews/:no/draft',
     permission: 'contract.write',
-    summary: 'Get next year’s contract as a file to apply',
-    description:
-      'An amendment of a longer term is applied with `effectiveFrom` set to the review’s `renewal.from`.',
+    summary: 'Get the accepted contract as a file',
     tag,
     response: contractSourceSchema,
     statuses: { 200: 'The draft', 409: 'The proposal has not been accepted' },

@@ -51,14 +51,9 @@ export const reviewBody = closed({
     .min(1)
     .optional()
     .describe('The fee of option 1 in minor units, and the basis of `feeChangePct`'),
-  offerCurrent: z
-    .boolean()
-    .optional()
-    .describe(
-      'Whether option 1 is offered. Default: unless another option has the same SLA and `nextFee` is absent',
-    ),
+  offerCurrent: z.boolean().optional().describe('Whether option 1 is offered. Default: only with `nextFee`'),
   autoApply: z
     .boolean()
     .optional()
-    .describe('The owner’s acceptance creates the next contract, instead of a draft'),
+    .describe('Has no effect: the owner’s confirmation always creates or amends the contract'),
 });

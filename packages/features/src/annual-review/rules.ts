@@ -77,7 +77,6 @@ export type ReviewInput = {
   options: OptionInput[];
   nextFee?: number | undefined;
   offerCurrent?: boolean | undefined;
-  autoApply?: boolean | undefined;
 };
 
 export type Measure = Omit<Figure, 'evidence'>;
@@ -233,16 +232,21 @@ export type AnnualReview = {
   signers: Signer[];
   /** Why it was returned, or why the proposal was not accepted. */
   remark?: string | undefined;
-  /** `option` counts from 1. `round` tells repeated attempts apart. */
+  /** `option` counts from 1. `renewal` is the number of its offer, and the rest is that offer's. */
   choice?:
-    | { option: number; round: number; approval?: string | undefined; signer?: Signer | undefined }
+    | {
+        option: number;
+        renewal?: string;
+        approval?: string | undefined;
+        signer?: Omit<Signer, 'id'> | undefined;
+      }
     | undefined;
   decidedAt?: number | undefined;
   /** It proposes no renewal, or the proposal was withdrawn. */
   hasNoOffer?: true;
   /** Next year's contract, as a file that can be applied. */
   draft?: Record<string, unknown> | undefined;
-  /** The contract that the acceptance created. */
+  /** The contract that the acceptance created or amended. */
   next?: string | undefined;
   openedAt: number;
   rev: number;

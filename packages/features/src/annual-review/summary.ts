@@ -8,6 +8,7 @@ import type { Titles } from '@perennial/domain/work-done/rules';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { amountText } from '@perennial/messages/format/money';
 import { labelOrId } from '@perennial/messages/labels';
+import type { Locale } from '@perennial/messages/translate';
 import { defineMessages } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
@@ -61,24 +62,19 @@ export const reviewSummary = (
   });
 };
 
-/** What has come to light since the report. */
-export type RenewalWarnings = { isAmended?: boolean; isUnearned?: boolean };
-
-/** `option` counts from 1. The first one keeps the SLA. */
-export const renewalSummary = (
-  no: string,
-  report: AnnualReport,
+/** What the offer of an option says besides its fee and term. `option` counts from 1, and the first keeps the SLA. */
+export const optionNotes = (
+  { renewal, currency }: AnnualReport,
   option: number,
-  { isAmended, isUnearned }: RenewalWarnings,
-): Summary => {
-  const { renewal, contract, currency } = report;
+  isUnearned: boolean,
+  locale: Locale,
+): { targets: string[]; money: string[] } => {
+  const t = messages(locale);
   const kept = new Set(renewal.options[0]?.targets.map(canonicalText));
-  const { fee, targets: offered = [] } = renewal.options[option - 1] ?? {};
-  const changed = offered.filter((one) => !kept.has(canonicalText(one)));
-  return summarize(messages, (t, _, locale) => {
-    const words = { no, ...annualWords(report, locale, option) };
-    const money = (amount: number): { amount: string } => ({ amount: amountText(amount, currency, locale) });
-    const targets = changed.map(({ level, clock, target, hours, modules }) =>
+  const changed = (renewal.options[option - 1]?.targets ?? []).filter((one) => !kept.has(canonicalText(one)));
+  const { carriedCredits } = renewal;
+  return {
+    targets: changed.map(({ level, clock, target, hours, modules }) =>
       t('renewal.target', {
         level,
         clock: labelOrId(locale, 'clock', clock),
@@ -87,21 +83,12 @@ export const renewalSummary = (
         hours: hours.kind === '24x7' ? 'always' : 'service',
         modules: modules ? 'some' : 'all',
       }),
-    );
-    return {
-      title: t('renewal.title', words),
-      request: t('renewal.request', words),
-      changes: [isAmended && t('renewal.amended'), ...(targets.length === 0 ? [t('renewal.same')] : targets)],
-      money: [
-        t('renewal.fee', { fee: fee === undefined ? words.fee : money(fee).amount }),
-        contract.annualFee && t('renewal.feeBefore', money(contract.annualFee.amount)),
-        isUnearned && t('renewal.unearned'),
-        renewal.carriedCredits ? t('renewal.carried', money(renewal.carriedCredits)) : undefined,
-      ],
-      time: [t('renewal.time', words)],
-      risk: [t('renewal.risk')],
-      unchecked: [targets.length > 0 && t('renewal.unchecked')],
-      refusal: [t('renewal.refusal')],
-    };
-  });
+    ),
+    money: [
+      ...(isUnearned ? [t('renewal.unearned')] : []),
+      ...(carriedCredits
+        ? [t('renewal.carried', { amount: amountText(carriedCredits, currency, locale) })]
+        : []),
+    ],
+  };
 };

@@ -173,8 +173,7 @@ test('a review that raises the fee does not offer the old one, and its acceptanc
   await expect(t.post(`annual-reviews/${no}/accept`, { option: 1 }, 'owen')).rejects.toThrow(
     'does not offer',
   );
-  await t.post(`annual-reviews/${no}/accept`, {}, 'owen');
-  await t.signed(await t.store.annualReviews.get(t.scope, no), ['owen']);
+  await t.renewed((await t.post(`annual-reviews/${no}/accept`, {}, 'owen')).choice.renewal);
   expect(await nextContract()).toMatchObject({ annualFee: { amount: 12_600_000 } });
 });
 

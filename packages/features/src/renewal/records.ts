@@ -1,12 +1,25 @@
+import type { ContractDraft } from '@perennial/domain/contract/rules';
 import { labelsOf, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
 import type { DateRange } from '@perennial/domain/time/rules';
+import type { Locale } from '@perennial/messages/translate';
 import { texts as en } from './messages/en.ts';
 import { texts as zhCN } from './messages/zh-CN.ts';
 
 /** `entered`: agreed on paper, and the owner is not being asked. */
 export const renewalStates = ['pending', 'confirmed', 'refused', 'expired', 'withdrawn', 'entered'] as const;
 
-/** An offer to continue `contract` as `next`, or the vendor's entry of such an agreement. Fees are in minor units. */
+/** An option of an annual review. `notes` tell the owner what it changes, and what to weigh. */
+export type OfferedOption = {
+  review: string;
+  number: number;
+  sla?: Pick<ContractDraft, 'levels' | 'phases' | 'unentered'> | undefined;
+  notes: Record<Locale, { targets: string[]; money: string[] }>;
+};
+
+/**
+ * An offer to continue `contract` as `next`, or the vendor's entry of such an agreement. Within a longer term `next` is
+ * the contract itself, which is then amended. Fees are in minor units.
+ */
 export type Renewal = StoredRecord &
   DateRange & {
     no: string;
@@ -21,6 +34,7 @@ export type Renewal = StoredRecord &
     oldFee?: number | undefined;
     currency: string;
     onPaper: boolean;
+    option?: OfferedOption | undefined;
     state: (typeof renewalStates)[number];
     approval?: string | undefined;
     /** The owner's reason for refusing. */

@@ -21,15 +21,17 @@ const partsOf = (renewal: Renewal, contract: Contract, locale: Locale): SummaryP
   const { onPaper, fee, currency, from, openedAt } = renewal;
   const { tax, timeZone } = contract;
   const words = { ...renewalWords(renewal, locale), contract: contractName(contract, locale) };
+  const { targets = [], money = [] } = renewal.option?.notes[locale] ?? {};
   const gross = tax && fee + shareOf(fee, tax.milliPct);
   return {
     title: t('summary.title', words),
     request: t(onPaper ? 'summary.paperRequest' : 'summary.request', words),
-    changes: [t('summary.sameTerms')],
+    changes: targets.length > 0 ? [t('summary.newTargets'), ...targets] : [t('summary.sameTerms')],
     money: [
       t('summary.fee', words),
       feeChangeText(renewal, locale),
       gross !== undefined && t('summary.withTax', { amount: amountText(gross, currency, locale) }),
+      ...money,
     ],
     time: [t('summary.term', words), from < dateAt(timeZone, openedAt) && t('summary.backdated', words)],
     risk: [],
@@ -38,9 +40,11 @@ const partsOf = (renewal: Renewal, contract: Contract, locale: Locale): SummaryP
   };
 };
 
-/** What the owner agrees to: the fee, the term, and the contract version whose clauses carry over. */
-export const agreedText = ({ no, fee, currency, from, to, contract, version, termsHash }: Renewal): string =>
-  canonicalText({ no, fee, currency, from, to, contract, version, termsHash });
+/** What the owner agrees to: the fee, the term, any new SLA, and the contract version whose clauses carry over. */
+export const agreedText = (renewal: Renewal): string => {
+  const { no, fee, currency, from, to, contract, version, termsHash, option } = renewal;
+  return canonicalText({ no, fee, currency, from, to, contract, version, termsHash, sla: option?.sla });
+};
 
 export const approvalOf = async (
   store: Store,

@@ -2,9 +2,11 @@
  * A contract from 15 February 2026 for CNY 120,000 a year, paid quarterly. A late response earns 200, capped at 500 a
  * month. The clock starts on 1 March.
  */
+
 import { approvalFor } from '@perennial/store/approval/find';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { applyOutcome, approvalOf } from '../annual-review/actions/follow.ts';
+import { followRenewal } from '../renewal/actions/follow.ts';
 import { reducerFlow } from './reducer-flow.ts';
 import { openSigners } from './signers.ts';
 import { aBody, aContract } from './tenant.ts';
@@ -91,6 +93,13 @@ export const openFebruary = async (more?: Parameters<typeof openSigners>[0]) => 
     mailAbout: async (ticket) => (await store.deliveries.list(scope, { ticket, limit: 20 })).items,
     sign,
     signed,
+    /** Asks the owner about a renewal, and acts on their signature, as its job would. */
+    async renewed(no) {
+      const follow = () => followRenewal(deps, { tenant: 'north', id: no });
+      await follow();
+      await sign((await store.renewals.get(scope, no)).approval);
+      await follow();
+    },
     deps,
   };
 };

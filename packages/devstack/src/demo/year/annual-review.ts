@@ -1,11 +1,14 @@
 /** The end of `demo:year`: the annual review is signed, and Acme accepts a stricter SLA. */
 
 import { addDays } from '@perennial/domain/time/dates';
-import { answerProposal } from '@perennial/features/annual-review/actions/decide';
+import { decidingSignature } from '@perennial/feature-kit/gate/follow';
+import { acceptProposal } from '@perennial/features/annual-review/actions/decide';
 import { applyOutcome, approvalOf } from '@perennial/features/annual-review/actions/follow';
 import { submitReview } from '@perennial/features/annual-review/actions/submit';
 import type { AnnualReview, ReviewInput } from '@perennial/features/annual-review/rules';
-import { renewedContract } from '../contracts.ts';
+import { applyAnswer } from '@perennial/features/renewal/actions/follow';
+import { latestRenewal } from '@perennial/features/renewal/queries/next';
+import { approvalOf as renewalApprovalOf } from '@perennial/features/renewal/summary';
 import { firstYearOf } from './mark.ts';
 import type { Past } from './past.ts';
 
@@ -14,6 +17,7 @@ export type Scene = { day: number; play: () => Promise<void> };
 
 const inputOf = (lastDay: string): ReviewInput => ({
   downtimeCostPerHour: 2_000_000,
+  offerCurrent: true,
   benefits: [
     {
       what: '药监检查准备',
@@ -37,9 +41,18 @@ export const reviewOf = async (past: Past): Promise<AnnualReview> => {
   return review;
 };
 
-const applyRenewal = async (past: Past): Promise<void> => {
-  const { contract, draft } = renewedContract((await reviewOf(past)).draft, 1);
-  await past.store.contracts.put(past.scope, contract, { draft, reason: 'signed renewal' });
+const renew = async (past: Past): Promise<void> => {
+  const { store, scope, contract, now, sign } = past;
+  const deps = { store, now, consoleUrl: '' };
+  await acceptProposal(deps, scope, await reviewOf(past), 2);
+  const offer = await latestRenewal(store, scope, contract.id);
+  if (!offer) throw new Error(`Contract ${contract.id} has no renewal`);
+  const approval = await sign(await renewalApprovalOf(store, scope, offer));
+  await applyAnswer(deps, scope, offer, {
+    approval,
+    isApproved: true,
+    signature: decidingSignature(approval),
+  });
 };
 
 /** The review is made a fortnight before the term ends, so that the renewal is decided in time. */
@@ -51,10 +64,6 @@ export const reviewScenes = (past: Past): Scene[] => {
   const input = inputOf(contract.to);
   return [
     { day: 349, play: async () => signed(await submitReview(deps, scope, firstYearOf(past).id, input)) },
-    {
-      day: 356,
-      play: async () => signed(await answerProposal(deps, scope, await reviewOf(past), { option: 2 })),
-    },
-    { day: 357, play: () => applyRenewal(past) },
+    { day: 356, play: () => renew(past) },
   ];
 };

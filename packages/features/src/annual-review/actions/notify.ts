@@ -17,16 +17,14 @@ export const deliveriesOf = async (
   approval: ApprovalRecord,
   isRenewalNext: boolean,
 ): Promise<Delivery[]> => {
-  const [{ tenant, customer, no, choice }, report] = [review, reportOf(review)];
-  const success = review.state === 'accepting' ? 'accepted' : 'signed';
-  const failure = review.state === 'accepting' ? 'notAccepted' : 'returned';
-  const outcome = approval.state === 'approved' ? success : failure;
+  const [{ tenant, customer, no }, report] = [review, reportOf(review)];
+  const outcome = approval.state === 'approved' ? 'signed' : 'returned';
   const url = `${consoleUrl}/annual-reviews/${no}`;
   const shared = { id: `annual-review/${tenant}/${approval.no}`, tenant, customer, about: no, now: now() };
   const notice = ({ locale }: Recipient): Delivery['payload'] => {
     const subject = annualMessages(locale)(`mail.${outcome}`, {
       no,
-      ...annualWords(report, locale, choice?.option),
+      ...annualWords(report, locale),
     });
     return { subject, text: `${subject}\n\n${url}` };
   };
@@ -46,14 +44,14 @@ export const deliveriesOf = async (
     return { subject, text: reportLetter({ report: subject, highlights, url, vendor, more }, locale) };
   };
   const staff = await findRecipients(store, scope, { of: [null], roles: ['project-manager', 'lead'] });
-  const owners = outcome === failure ? [] : (await ownersOf(store, scope, customer)).map(byEmail);
+  const owners = outcome === 'returned' ? [] : (await ownersOf(store, scope, customer)).map(byEmail);
   return [
     ...notify({ ...shared, event: 'quarterly-report', to: staff, text: notice }),
     ...notify({
       ...shared,
       event: 'annual-review',
       to: owners,
-      text: outcome === 'signed' ? letter : notice,
+      text: letter,
     }),
   ];
 };

@@ -70,7 +70,7 @@ const hasOffer = async (
   { contract, renewal }: AnnualReport,
 ): Promise<boolean> => {
   const last = await latestRenewal(store, scope, contract.id);
-  if (last && (last.state === 'pending' || isAgreed(last))) return false;
+  if (last && last.to >= renewal.from && (last.state === 'pending' || isAgreed(last))) return false;
   return offeredOptions(renewal.options).length > 0 && !(await lossOf(store, scope, contract.customer));
 };
 

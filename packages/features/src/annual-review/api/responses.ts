@@ -76,7 +76,12 @@ export const reviewSchema = model('AnnualReview', {
     ),
   }),
   choice: z
-    .object({ option: z.number(), approval: z.string().optional(), signer: signer.optional() })
+    .object({
+      option: z.number(),
+      renewal: z.string().optional(),
+      approval: z.string().optional(),
+      signer: signer.optional(),
+    })
     .optional(),
   openedAt: instant,
   decidedAt: instant.optional(),

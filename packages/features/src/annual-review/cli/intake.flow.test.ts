@@ -8,6 +8,7 @@ import { terminal } from '@perennial/cli/testing/terminal';
 import { textHash } from '@perennial/domain/hash/text';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { yearDelivery } from '../../contract-year/queries/delivered.ts';
+import { followRenewal } from '../../renewal/actions/follow.ts';
 import { openPreventive } from '../../testing/preventive.ts';
 import { chooseSettings } from '../../testing/settings.ts';
 import { aBody, aContract } from '../../testing/tenant.ts';
@@ -134,10 +135,14 @@ test('both sides sign the report, and the owner’s signature on an option draft
   expect(await refusal(`draft ${no}`)).toContain('not been accepted');
   expect(await refusal(`accept ${no} --option 3`, 'owen')).toContain('1 to 2');
   expect((await json(`decline ${no} --reason dear`, 'owen')).state).toBe('declined');
-  await json(`accept ${no} --option 2`, 'owen');
-  const { choice } = await follow(no);
-  expect((await t.sign('pam', choice.approval)).status).toBeGreaterThanOrEqual(400);
-  await t.sign('owen', choice.approval);
+  const { choice } = await json(`accept ${no} --option 2`, 'owen');
+  const followOffer = () =>
+    followRenewal({ store: t.store, now: () => t.clock.now }, { tenant: 'north', id: choice.renewal });
+  await followOffer();
+  const offer = (await follow(no)).choice.approval;
+  expect((await t.sign('pam', offer)).status).toBeGreaterThanOrEqual(400);
+  await t.sign('owen', offer);
+  await followOffer();
   expect(await follow(no)).toMatchObject({ state: 'accepted', hash });
   expect(await run(`annual-review show ${no}`)).toMatch(/2\. Faster \(Accepted\).*11,220\.00/);
   expect(await run('annual-review list')).toContain('Returned');

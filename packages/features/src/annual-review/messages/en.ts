@@ -16,23 +16,12 @@ export const summary = {
   'review.corrects': 'It replaces a report that was already signed.',
   'review.risk': 'The renewal offer and next year’s fee are based on this report.',
   'review.refusal': 'The report comes back to us. The contract is not affected.',
-  'renewal.title': 'Renewal for {term}, annual fee {fee} ({no})',
-  'renewal.request': 'You accept the offer “{option}” for the next contract year.',
-  'renewal.same': 'The other terms are those of the contract when the report was made.',
   'renewal.unearned':
     'This fee includes a rise for figures that were measured over too little of the year. You can reject it and ask for a corrected review.',
-  'renewal.amended':
-    'The contract was amended after this offer was made. Accepting it returns to the earlier terms and prices; to keep the amendment, reject it and ask for a new review.',
   'renewal.target':
     '{level} {clock}{modules, select, some { for some modules} other {}}: {time}, {hours, select, always {around the clock} other {in service hours}}',
   'workingDays': '{n, plural, =0 {Same day} one {# working day} other {# working days}}',
-  'renewal.fee': 'New annual fee: {fee}.',
-  'renewal.feeBefore': 'Annual fee when the report was made: {amount}.',
   'renewal.carried': 'Credits of {amount} are deducted from the new fee.',
-  'renewal.time': 'It applies to {term}.',
-  'renewal.risk': 'These terms take effect without another confirmation.',
-  'renewal.unchecked': 'The report’s forecast replays this year’s tickets, and is no promise.',
-  'renewal.refusal': 'This offer is not accepted. The present contract runs to its end.',
 } as const;
 
 export const errors = {
@@ -78,7 +67,7 @@ export const help = {
   'annual-review accept': 'choose a renewal option, for the customer’s owner to sign',
   'annual-review --option': 'the option’s number; default: the first that is offered',
   'annual-review decline': 'decline the renewal proposal',
-  'annual-review draft': 'print next year’s contract, to edit and apply',
+  'annual-review draft': 'print the contract of an accepted proposal',
 } as const;
 
 export const texts = {
@@ -169,7 +158,6 @@ export const texts = {
   'renewalLead': 'For {term}.',
   'mail.howToAccept':
     'If you would like to renew, please let us know, and we will send you a mail to confirm it.',
-  'mail.notAccepted': '{customer} refused the renewal offer of {no}, or did not answer in time',
   'mail.confirmNext': 'To renew, please use the link in our separate mail about the renewal.',
   'mail.letter': '{customer}: annual service review, {year}',
   'replayLead':
@@ -193,10 +181,7 @@ export const texts = {
     'The signatures cover the SHA-256 of this report’s JSON file. Both languages are made from that file.',
   'statement.report':
     'I have reviewed annual review {no} of {customer} for {year} ({hash}), and agree with it. This does not accept its renewal proposal.',
-  'statement.renewal':
-    'For {term}, I accept the option “{option}” of annual review {no} ({hash}). Annual fee: {fee}.',
   'mail.signed': 'Annual review {no} of {customer} is confirmed',
-  'mail.accepted': '{customer} has accepted “{option}” for {term}',
   'mail.returned': 'Annual review {no} of {customer}: the signature was refused or expired',
   'evidence.signed': 'Annual review {no}',
   'evidence.accepted': 'Renewal accepted ({no})',

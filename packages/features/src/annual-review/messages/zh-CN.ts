@@ -18,23 +18,12 @@ export const summary = {
   'review.corrects': '本报告取代此前已签署的版本。',
   'review.risk': '续约方案和下一年度的服务费以本报告为依据。',
   'review.refusal': '报告退回我司修改，现行合同不受影响。',
-  'renewal.title': '续约：{term}，年服务费 {fee}（{no}）',
-  'renewal.request': '同意下一合同年度按“{option}”方案续约。',
-  'renewal.same': '其余条款沿用出具报告时的合同。',
   'renewal.unearned':
     '注意：此报价含按服务指标上浮的部分，但记录覆盖的时间不足，上浮缺少依据。可驳回并请我司更正报告。',
-  'renewal.amended':
-    '注意：此方案拟定后合同又有修订。接受此方案将回到修订前的条款和单价；如需保留修订，请驳回并请我司重新出具报告。',
   'renewal.target':
     '{modules, select, some {部分模块的 } other {}}{level} {clock}：{time}，{hours, select, always {全天候计时} other {按服务时间计时}}',
   'workingDays': '{n, plural, =0 {当日内} other {# 个工作日}}',
-  'renewal.fee': '新的年服务费：{fee}。',
-  'renewal.feeBefore': '出具报告时的年服务费：{amount}。',
   'renewal.carried': '结转的服务抵扣 {amount} 将从中扣除。',
-  'renewal.time': '适用期：{term}。',
-  'renewal.risk': '确认后即按此方案续约，无须再次确认。',
-  'renewal.unchecked': '报告中的达标预测按本年度工单推算，并非承诺。',
-  'renewal.refusal': '不按此方案续约，现行合同执行至期满。',
 } satisfies Translation<typeof en.summary>;
 
 export const errors = {
@@ -76,7 +65,7 @@ export const help = {
   'annual-review accept': '选择续约方案，提请客户负责人签署',
   'annual-review --option': '方案编号，默认为第一个可选方案',
   'annual-review decline': '拒绝续约方案',
-  'annual-review draft': '输出下一年度的合同草案，供修改后应用',
+  'annual-review draft': '输出已接受的续约方案对应的合同',
 } satisfies Translation<typeof en.help>;
 
 export const texts = {
@@ -164,7 +153,6 @@ export const texts = {
   'renewal': '续约方案',
   'renewalLead': '适用期：{term}。',
   'mail.howToAccept': '如同意续约，请告知我司，我司将发送确认邮件。',
-  'mail.notAccepted': '{customer} 未同意或逾期未确认 {no} 的续约方案',
   'mail.confirmNext': '续约确认邮件将另行发出，如同意续约，请点击其中的链接确认。',
   'mail.letter': '{customer}年度服务评估报告（{year}）',
   'replayLead': '各方案的达标率和抵扣，按本年度工单的实际处理时间重新计算。',
@@ -186,10 +174,7 @@ export const texts = {
   'proofLead': '签名针对本报告 JSON 文件的 SHA-256，中英文版本均由该文件生成。',
   'statement.report':
     '本人已审阅并认可 {customer} {year} 的年度评估报告 {no}（{hash}）。本次确认不代表接受其中的续约方案。',
-  'statement.renewal':
-    '本人接受年度评估报告 {no}（{hash}）中的续约方案“{option}”，适用期 {term}，年服务费：{fee}。',
   'mail.signed': '{customer} 的年度评估报告 {no} 已确认',
-  'mail.accepted': '{customer} 已接受 {term} 的续约方案“{option}”',
   'mail.returned': '{customer} 的年度评估报告 {no} 被驳回或签署已过期',
   'evidence.signed': '年度评估报告 {no}',
   'evidence.accepted': '已同意续约（{no}）',

@@ -4,10 +4,9 @@ import { currencyOf } from '@perennial/domain/contract/currency';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { notFound } from '@perennial/domain/errors';
 import { adjustFee } from '@perennial/domain/fee/adjust';
-import { feeOver } from '@perennial/domain/fee/earned';
 import { msg } from '@perennial/messages/message';
 import { bookingSpan, startOf, upTo } from '@perennial/store/contract/effective';
-import { feeStepsOf, inForceAt } from '@perennial/store/contract/history';
+import { feeFor, inForceAt } from '@perennial/store/contract/history';
 import type { StoreContext } from '@perennial/store/core/context';
 import { creditsIn } from '@perennial/store/credit/in-period';
 import { everyItem } from '@perennial/store/every-item';
@@ -170,7 +169,7 @@ export const composeReport = async (
     })),
     value: costBenefit(
       {
-        fee: annualFee && feeOver(contract, feeStepsOf(of.history), year),
+        fee: annualFee && feeFor(of.history, year),
         credits: figures.whole.credits,
         priced: await pricedWork(store, of),
         extras: await extrasOf(store, of),
@@ -194,7 +193,7 @@ export const composeReport = async (
       options: options.map((option, i) => ({
         ...option,
         fee: fee && feeWith(fee, option.feeChangePct),
-        ...(i === 0 && !offersCurrent(input, options) && { isWithheld: true }),
+        ...(i === 0 && !offersCurrent(input) && { isWithheld: true }),
       })),
     },
   };

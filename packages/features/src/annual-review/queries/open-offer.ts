@@ -7,15 +7,12 @@ export const openOffer = async (store: Store, scope: Scope, contract: string) =>
   const review = (await store.annualReviews.list(scope, { contract })).items.find(
     ({ state }) => state !== 'returned',
   );
-  if (!review || review.hasNoOffer || review.state === 'accepted' || review.state === 'declined')
+  if (!review || review.hasNoOffer || (review.state !== 'signed' && review.state !== 'awaitingSignature'))
     return undefined;
-  const { no, state, choice, remark } = review;
+  const { no, remark } = review;
   const {
     currency,
     renewal: { from, to, options },
   } = reportOf(review);
-  const open = offeredOptions(options).filter(
-    ({ option }) => state !== 'accepting' || option === choice?.option,
-  );
-  return { no, from, to, currency, remark, fees: open.flatMap(({ fee }) => fee ?? []) };
+  return { no, from, to, currency, remark, fees: offeredOptions(options).flatMap(({ fee }) => fee ?? []) };
 };

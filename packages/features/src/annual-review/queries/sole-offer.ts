@@ -9,9 +9,9 @@ export const soleOfferOf = async (
   store: Store,
   scope: Scope,
   review: AnnualReview,
-  { gate, state, policy }: ApprovalRecord,
+  { state, policy }: ApprovalRecord,
 ): Promise<number | undefined> => {
-  if (gate !== 'report' || state !== 'approved' || !policy.confirmable || review.hasNoOffer) return undefined;
+  if (state !== 'approved' || !policy.confirmable || review.hasNoOffer) return undefined;
   const { renewal, corrects } = reportOf(review);
   const [only, other] = offeredOptions(renewal.options);
   if (corrects || other || only?.fee === undefined) return undefined;

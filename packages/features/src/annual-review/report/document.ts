@@ -60,7 +60,7 @@ export const annualDocument = (
   const opening: Section[] = summary
     ? [{ title: a('summary'), blocks: summary.split(/\n+/).map((text) => ({ kind: 'text', text })) }]
     : [];
-  const signed = (title: string, no: string | undefined, all: Signer[]): SignedItem[] =>
+  const signed = (title: string, no: string | undefined, all: Omit<Signer, 'id'>[]): SignedItem[] =>
     all.length === 0
       ? []
       : [

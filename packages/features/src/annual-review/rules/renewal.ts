@@ -28,17 +28,15 @@ export const nextYearOf = (term: DateRange, year: DateRange) => {
 export const feeWith = (fee: number, changePct: number): number =>
   Number((BigInt(fee) * BigInt(100_000 + Math.round(changePct * 1_000))) / 100_000n);
 
-/**
- * The first option keeps the SLA. Unless the vendor has priced it or asked for it, it is withheld if another option has
- * the same SLA, since that one is the vendor's price.
- */
-export const offersCurrent = (
-  { offerCurrent, nextFee }: ReviewInput,
-  [current, ...others]: readonly Pick<RenewalOption, 'targets'>[],
-): boolean =>
-  offerCurrent ??
-  (nextFee !== undefined ||
-    !others.some(({ targets }) => canonicalText(targets) === canonicalText(current?.targets ?? [])));
+/** The first option keeps the SLA. It is offered only at a fee that the vendor has stated, or asked for. */
+export const offersCurrent = ({ offerCurrent, nextFee }: ReviewInput): boolean =>
+  offerCurrent ?? nextFee !== undefined;
+
+/** Targets that the customer accepts are agreed, even if the old ones were only the vendor's own. */
+export const withScenario = (current: ContractDraft, scenario: RenewalOption['scenario']): ContractDraft => {
+  const scaled = underScenario(current, scenario);
+  return canonicalText(scaled.levels) === canonicalText(current.levels) ? scaled : withEntered(scaled, 'sla');
+};
 
 /** The file to apply, and what would be wrong with it. */
 export const draftContract = (
@@ -46,10 +44,7 @@ export const draftContract = (
   { year, renewal }: Pick<AnnualReport, 'year'> & { renewal: DateRange & { isAmendment: boolean } },
   { scenario, fee }: Pick<RenewalOption, 'scenario' | 'fee'>,
 ): { file: Record<string, unknown>; errors: FieldFault[] } => {
-  const scaled = underScenario(current, scenario);
-  // Targets that the customer accepts are agreed, even if the old ones were only the vendor's own.
-  const changed =
-    canonicalText(scaled.levels) === canonicalText(current.levels) ? scaled : withEntered(scaled, 'sla');
+  const changed = withScenario(current, scenario);
   const next = renewal.isAmendment ? changed : renewed(changed, renewal, year);
   const file = fileOf({
     ...next,

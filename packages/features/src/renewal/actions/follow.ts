@@ -1,4 +1,5 @@
 /** A renewal's job: asks the owner, and creates the next contract when they confirm. */
+
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { hourMs } from '@perennial/domain/calendar/dates';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
@@ -8,9 +9,10 @@ import type { JobDeps } from '../../background.ts';
 import { isOutdated, isUnconfirmed } from '../queries/next.ts';
 import type { Renewal } from '../records.ts';
 import { approvalOf } from '../summary.ts';
-import { nextFileOf, prepareContract } from './next-contract.ts';
+import { prepareContract } from './next-contract.ts';
 import { noticesOf } from './notify.ts';
 import { requestAgain } from './renew.ts';
+import { showInReview } from './show-in-review.ts';
 import { endRenewal, queueWithdrawal } from './withdraw.ts';
 
 type Deps = Pick<JobDeps, 'store' | 'now' | 'consoleUrl'>;
@@ -30,15 +32,20 @@ const finish = async (deps: Deps, scope: Scope, record: Renewal): Promise<void> 
   const { store } = deps;
   const { no, state, onPaper, remark: reason } = record;
   const deliveries = await noticesOf(deps, scope, record);
+  const agreed = state === 'confirmed' && !onPaper ? await prepareContract(deps, scope, record) : undefined;
   await store.renewals.update(
     scope,
     no,
     (old) => (old.state === 'pending' ? { record, action: state, reason, deliveries } : undefined),
-    state === 'confirmed' && !onPaper
-      ? await prepareContract(store, scope, await nextFileOf(store, scope, record))
-      : (session) => queueWithdrawal(store, session, record),
+    async (session) => {
+      await (agreed ? agreed.write(session, record) : queueWithdrawal(store, session, record));
+      await showInReview(store, session, scope, record, agreed?.file);
+    },
   );
 };
+
+export const applyAnswer = (deps: Deps, scope: Scope, renewal: Renewal, decision: Decision): Promise<void> =>
+  finish(deps, scope, { ...renewal, approval: decision.approval.no, ...outcomeOf(decision) });
 
 const advance = async (deps: Deps, scope: Scope, renewal: Renewal): Promise<unknown> => {
   const { store, now } = deps;
@@ -58,11 +65,12 @@ const advance = async (deps: Deps, scope: Scope, renewal: Renewal): Promise<unkn
         no,
         (old) => ({ record: { ...old, approval }, action: 'confirmation-requested' }),
         async (session, record) => {
-          if (record.state !== 'pending') await queueWithdrawal(store, session, record);
+          if (record.state === 'pending') await showInReview(store, session, scope, record);
+          else await queueWithdrawal(store, session, record);
         },
       );
     },
-    onDecided: (decision) => finish(deps, scope, { ...renewal, ...outcomeOf(decision) }),
+    onDecided: (decision) => applyAnswer(deps, scope, renewal, decision),
   });
 };
 

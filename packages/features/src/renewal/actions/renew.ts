@@ -11,19 +11,29 @@ import type { Store } from '../../store.ts';
 import type { RenewalInput } from '../model.ts';
 import { lossOf } from '../queries/loss.ts';
 import { asEntered, haveSameTerms, isAgreed, latestRenewal, nextContractOf } from '../queries/next.ts';
-import type { Renewal } from '../records.ts';
+import type { OfferedOption, Renewal } from '../records.ts';
 import { nextTerm, renewed } from '../rules/next-contract.ts';
-import { nextFileOf, prepareContract } from './next-contract.ts';
-import { endRenewal, withdrawOffers } from './withdraw.ts';
+import { prepareContract } from './next-contract.ts';
+import { showInReview } from './show-in-review.ts';
+import { endRenewal, withdrawOffers, withdrawOpenOffer } from './withdraw.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
 
 const conflict = (message: Message): DomainError => new DomainError('record.illegalTransition', message);
 
-const requireRenewable = async (store: Store, scope: Scope, contract: Contract): Promise<void> => {
-  const next = await nextContractOf(store, scope, contract);
+/** Only an annual review's option can lie within the term. `approval` is one that the owner has been asked for already. */
+type Offer = RenewalInput & { option?: OfferedOption; approval?: string | undefined };
+
+const requireRenewable = async (
+  store: Store,
+  scope: Scope,
+  contract: Contract,
+  amends: boolean,
+): Promise<void> => {
+  const next = !amends && (await nextContractOf(store, scope, contract));
   if (next) throw conflict(msg('renewal.renewed', { next: next.id }));
   if (await lossOf(store, scope, contract.customer)) throw conflict(msg('renewal.lost'));
+  if (amends) return;
   const { items } = await store.annualReviews.list(scope, { contract: contract.id, state: 'accepted' });
   const accepted = items.find(({ draft }) => draft?.id !== contract.id);
   if (accepted) throw conflict(msg('renewal.acceptedInReview', { no: accepted.no }));
@@ -44,24 +54,25 @@ const unusedId = async (
 };
 
 /** Replaces the contract's open offer. The same input again returns the first renewal. */
-export const renew = async (
-  { store, now }: Deps,
-  scope: Scope,
-  contract: Contract,
-  input: RenewalInput,
-): Promise<Renewal> => {
+export const renew = async (deps: Deps, scope: Scope, contract: Contract, input: Offer): Promise<Renewal> => {
+  const { store, now } = deps;
   const { id, customer } = contract;
   const usual = nextTerm(contract, input.from);
-  const { fee, title, onPaper, from = usual.from, to = usual.to } = input;
-  if (from <= contract.to)
-    throw invalidField('/from', 'overlap', msg('renewal.overlaps', { to: contract.to }));
-  if (to <= from) throw invalidField('/to', 'order', msg('renewal.endsBeforeStart'));
+  const { fee, title, onPaper, option, approval, from = usual.from, to = usual.to } = input;
+  const amends = from <= contract.to;
+  if (amends && !option) throw invalidField('/from', 'overlap', msg('renewal.overlaps', { to: contract.to }));
+  if (to <= from && !amends) throw invalidField('/to', 'order', msg('renewal.endsBeforeStart'));
   const isSame = (one: Renewal): boolean =>
-    haveSameTerms(one, { fee, from, to }) && one.onPaper === onPaper && one.title === title;
+    haveSameTerms(one, { fee, from, to }) &&
+    one.onPaper === onPaper &&
+    one.title === title &&
+    one.option?.review === option?.review &&
+    one.option?.number === option?.number;
   const last = await latestRenewal(store, scope, id);
   if (last && (last.state === 'pending' || isAgreed(last)) && isSame(last)) return last;
-  await requireRenewable(store, scope, contract);
-  if (!onPaper && (await ownersOf(store, scope, customer)).length === 0)
+  // Its job withdraws an offer that is outdated, together with its approval.
+  if (!approval) await requireRenewable(store, scope, contract, amends);
+  if (!onPaper && !option && (await ownersOf(store, scope, customer)).length === 0)
     throw invalidField('/onPaper', 'noOwner', msg('renewal.noOwner'));
 
   const current = await latestTerms(store.contracts, scope, contract);
@@ -70,7 +81,7 @@ export const renew = async (
     contract: id,
     version: current.version,
     termsHash: hashOf(current),
-    next: await unusedId(store, scope, contract, renewed(current, { from, to }).id),
+    next: amends ? id : await unusedId(store, scope, contract, renewed(current, { from, to }).id),
     title,
     from,
     to,
@@ -78,14 +89,16 @@ export const renew = async (
     oldFee: current.annualFee?.amount,
     currency: currencyOf(current),
     onPaper,
+    option,
+    approval,
   };
-  const addContract = await prepareContract(store, scope, await nextFileOf(store, scope, offer));
-  await withdrawOffers(store, scope, id, isSame);
+  const { write } = await prepareContract(deps, scope, offer);
+  await (option ? withdrawOpenOffer : withdrawOffers)(store, scope, id, isSame);
   const renewal = await store.renewals.create(
     scope,
     { ...offer, state: 'pending', openedAt: now() },
     onPaper ? 'recorded' : 'offered',
-    onPaper ? addContract : undefined,
+    onPaper ? write : (session, record) => showInReview(store, session, scope, record),
   );
   if (!isSame(renewal)) throw conflict(msg('contract.changedMeanwhile', { id }));
   return renewal;

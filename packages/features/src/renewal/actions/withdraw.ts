@@ -1,4 +1,5 @@
 /** Ends offers, and the approvals that would otherwise keep reminding the owner of them. */
+
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
@@ -9,6 +10,7 @@ import type { JobDeps } from '../../background.ts';
 import type { Store } from '../../store.ts';
 import { renewalMessages } from '../messages.ts';
 import type { Renewal } from '../records.ts';
+import { showInReview } from './show-in-review.ts';
 
 export const queueWithdrawal = async (
   store: Store,
@@ -28,7 +30,10 @@ export const endRenewal = (
     scope,
     no,
     (old) => (old.state === 'pending' ? { record: { ...old, state }, action: state } : undefined),
-    (session, record) => queueWithdrawal(store, session, record),
+    async (session, record) => {
+      await queueWithdrawal(store, session, record);
+      await showInReview(store, session, scope, record);
+    },
   );
 
 /** The owner may have confirmed an offer that its job has not applied yet. */
@@ -37,8 +42,7 @@ const requireUnanswered = async (store: Store, scope: Scope, no: string | undefi
     throw new DomainError('record.illegalTransition', msg('renewal.justConfirmed'));
 };
 
-/** Withdraws a contract's open offer, and the proposals of its annual reviews. The reviews themselves stay. */
-export const withdrawOffers = async (
+export const withdrawOpenOffer = async (
   store: Store,
   scope: Scope,
   contract: string,
@@ -49,6 +53,11 @@ export const withdrawOffers = async (
     await requireUnanswered(store, scope, approval);
     await endRenewal(store, scope, no, 'withdrawn');
   }
+};
+
+/** Withdraws a contract's open offer, and the proposals of its annual reviews. The reviews themselves stay. */
+export const withdrawOffers: typeof withdrawOpenOffer = async (store, scope, contract, keeps) => {
+  await withdrawOpenOffer(store, scope, contract, keeps);
   for (const { no, state, choice } of (await store.annualReviews.list(scope, { contract })).items) {
     if (state === 'accepting') await requireUnanswered(store, scope, choice?.approval);
     await store.annualReviews.update(

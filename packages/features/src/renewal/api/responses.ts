@@ -13,7 +13,9 @@ export const renewalSchema = model('Renewal', {
   no: z.string(),
   customer: z.string(),
   contract: z.string(),
-  next: z.string().describe('The id that the next contract has, or will have'),
+  next: z
+    .string()
+    .describe('The id that the next contract has, or will have. Within a longer term it is `contract`'),
   state: z.enum(renewalStates),
   from: z.string(),
   to: z.string(),
@@ -48,7 +50,7 @@ export const statusSchema = model('RenewalStatus', {
       remark: z.string().optional(),
     })
     .optional()
-    .describe('The open proposal of an annual review'),
+    .describe('The proposal of an annual review, until one of its options is offered'),
   hasOwner: z.boolean().describe('Whether an offer can reach an owner'),
   isHeld: z.boolean().describe('Whether mail to the customer is still held after an import'),
 });
@@ -56,7 +58,9 @@ export const statusSchema = model('RenewalStatus', {
 export const statusView = async (store: Store, scope: Scope, contract: Contract) => {
   const { id, customer } = contract;
   const latest = await latestRenewal(store, scope, id);
-  const origin = (await store.renewals.list(scope, { next: id })).items.find(isAgreed);
+  const origin = (await store.renewals.list(scope, { next: id })).items.find(
+    (one) => isAgreed(one) && one.contract !== id,
+  );
   return {
     latest: latest && (await renewalView(store, scope, latest)),
     origin: origin && (await renewalView(store, scope, origin)),

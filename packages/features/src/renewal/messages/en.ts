@@ -59,6 +59,7 @@ export const texts = {
   'summary.request': 'You agree to renew {contract} for {fee} a year.',
   'summary.paperRequest':
     'We have recorded the renewal of {contract} for {fee} a year. You confirm that this is what we agreed.',
+  'summary.newTargets': 'The SLA gets these targets, and the other terms stay as they are:',
   'summary.sameTerms': 'All terms but the dates and the fee stay as in the previous contract.',
   'summary.fee': 'Annual fee: {fee}.',
   'summary.withTax': 'With tax: {amount} a year.',

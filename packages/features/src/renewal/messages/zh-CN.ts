@@ -56,6 +56,7 @@ export const texts = {
   'summary.title': '续约：{from} 至 {to}，年服务费 {fee}',
   'summary.request': '同意续签《{contract}》，年服务费 {fee}。',
   'summary.paperRequest': '我司已登记《{contract}》的续约，年服务费 {fee}。请确认与双方的约定一致。',
+  'summary.newTargets': '服务时限调整如下，其余条款沿用原合同：',
   'summary.sameTerms': '除服务期和年服务费外，其余条款沿用原合同。',
   'summary.fee': '年服务费：{fee}。',
   'summary.withTax': '含税后每年应付 {amount}。',

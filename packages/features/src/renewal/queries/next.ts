@@ -9,6 +9,9 @@ import type { Renewal } from '../records.ts';
 export const isAgreed = ({ onPaper, state }: Renewal): boolean =>
   state === 'confirmed' || (onPaper && state !== 'withdrawn');
 
+export const isAmendment = ({ contract, next }: Pick<Renewal, 'contract' | 'next'>): boolean =>
+  contract === next;
+
 /** The contract that continues this one, however it was entered. The renewal of a parallel contract does not. */
 export const nextContractOf = async (
   store: Store,
@@ -18,7 +21,7 @@ export const nextContractOf = async (
   const scope = { ...vendorOf(asker), customer: contract.customer };
   const all = await store.contracts.list(scope);
   if (all.length === 1) return undefined;
-  const agreed = (await store.renewals.list(scope)).items.filter(isAgreed);
+  const agreed = (await store.renewals.list(scope)).items.filter((one) => isAgreed(one) && !isAmendment(one));
   return all
     .toSorted((a, b) => a.from.localeCompare(b.from))
     .find((one) => {
@@ -57,6 +60,7 @@ export const haveSameTerms = (a: Terms, b: Terms): boolean =>
 export const isOutdated = async (store: Store, scope: Scope, renewal: Renewal): Promise<boolean> => {
   if (renewal.onPaper) return !haveSameTerms(renewal, await asEntered(store, scope, renewal));
   const contract = await store.contracts.get(scope, renewal.contract);
+  if (contract && isAmendment(renewal)) return contract.to < renewal.from;
   if (!contract || contract.to >= renewal.from) return true;
   const other =
     (await nextContractOf(store, scope, contract)) ?? (await store.contracts.get(scope, renewal.next));

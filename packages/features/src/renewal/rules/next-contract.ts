@@ -29,14 +29,18 @@ export const renewed = (
   };
 };
 
-/** A file must not have empty lists. */
+/** A file must not have empty lists or undefined members. */
 export const fileOf = ({
   phases = [],
   paymentSchedule = [],
   ...draft
 }: ContractDraft): Record<string, unknown> =>
-  writableFile({
-    ...draft,
-    ...(phases.length > 0 && { phases }),
-    ...(paymentSchedule.length > 0 && { paymentSchedule }),
-  });
+  JSON.parse(
+    JSON.stringify(
+      writableFile({
+        ...draft,
+        ...(phases.length > 0 && { phases }),
+        ...(paymentSchedule.length > 0 && { paymentSchedule }),
+      }),
+    ),
+  );

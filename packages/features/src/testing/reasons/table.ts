@@ -5,7 +5,6 @@ import { postedCommands } from '@perennial/domain/ticket/rules';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { featureReasons } from '../access-cases.ts';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';
-import { aContract } from '../tenant.ts';
 import { fleetReasons } from './fleet.ts';
 import { migrationReasons } from './migrations.ts';
 import type { Change, Row } from './row.ts';
@@ -209,17 +208,6 @@ export const reasonTable: Record<string, Row> = {
       const file = { raw: `id,name\n${id},Another\n`, type: 'text/csv' };
       return { path: '/v1/registers/customers/import', by: 'lead', file, stream: `customers/${id}` };
     },
-  },
-  'PUT /v1/contracts': {
-    change: async () => ({
-      path: '/v1/contracts',
-      by: 'lead',
-      file: {
-        raw: JSON.stringify(aContract('bohai', { reopenWithinMs: 7 * day })),
-        type: 'application/json',
-      },
-      stream: 'contract/bohai-2026',
-    }),
   },
   'POST /v1/contracts': {
     change: async ({ world }) => {

@@ -76,10 +76,22 @@ export const Submit = ({ year, contract }: { year: string; contract: Contract })
       send={async (body) => {
         const { no } = await postForm('/v1/contract-years/{id}/annual-reviews', {
           params: { id: year },
-          body: { ...body, offerCurrent: body.nextFee !== undefined, autoApply: true },
+          body,
         });
         await navigate({ to: '/annual-reviews/$id', params: { id: no } });
       }}
+      changes={changes}
+    />
+  );
+};
+
+const Decline = ({ no }: { no: string }) => {
+  const s = useMessages(annualReviewPages);
+  return (
+    <DialogButton
+      label={s('decline')}
+      form={bind([{ kind: 'text', name: 'reason', label: s('reason') }], undefined)}
+      send={(body) => postForm('/v1/annual-reviews/{no}/decline', { params: { no }, body })}
       changes={changes}
     />
   );
@@ -95,14 +107,7 @@ const Answer = ({ review: { no, state, currency, renewal } }: { review: AnnualRe
   }));
   return (
     <>
-      {state === 'signed' ? (
-        <DialogButton
-          label={s('decline')}
-          form={bind([{ kind: 'text', name: 'reason', label: s('reason') }], undefined)}
-          send={(body) => postForm('/v1/annual-reviews/{no}/decline', { params: { no }, body })}
-          changes={changes}
-        />
-      ) : null}
+      {state === 'signed' ? <Decline no={no} /> : null}
       <DialogButton
         variant="filled"
         label={s('accept')}
@@ -153,9 +158,14 @@ export const NextStep = ({ review }: { review: AnnualReview }) => {
     );
   }
   const approval = state === 'returned' ? undefined : (choice ?? review).approval;
-  return approval ? (
-    <ButtonLink size="xs" to="/approvals/$no" params={{ no: approval }}>
-      {s('sign')}
-    </ButtonLink>
-  ) : null;
+  return (
+    <>
+      {state === 'accepting' && can('renewal.decide') ? <Decline no={no} /> : null}
+      {approval ? (
+        <ButtonLink size="xs" to="/approvals/$no" params={{ no: approval }}>
+          {s('sign')}
+        </ButtonLink>
+      ) : null}
+    </>
+  );
 };
