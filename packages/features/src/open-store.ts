@@ -22,6 +22,7 @@ import { addContract } from './renewal/queries/add-contract.ts';
 import { changeRequirements } from './requirement/queries/transaction.ts';
 import { retentionRepository } from './retention/queries/repository.ts';
 import { reviewRuns } from './security-review/queries/runs.ts';
+import { upgradeAccounts } from './statement/actions/upgrade-accounts.ts';
 import { ledgerRepository } from './statement/queries/ledgers.ts';
 import { accounts } from './statement/queries/read.ts';
 import type { Store } from './store.ts';
@@ -37,6 +38,8 @@ export const openStore = (options: StoreOptions): Store => {
   const store: Store = {
     ...platform,
     ...records,
+    ensureIndexes: () => platform.ensureIndexes().then(() => upgradeAccounts(store, context.now)),
+    checkSetUp: () => platform.checkSetUp().then(() => upgradeAccounts(store, context.now)),
     yearReads: guarded(yearReads(context)),
     inboxReads: guarded(inboxReads(context)),
     inboxMarks: guarded(inboxMarks(context)),

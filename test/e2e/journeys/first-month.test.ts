@@ -207,6 +207,26 @@ test('a renewal takes one form and one confirmation, and one payment settles bot
   ]);
 });
 
+test('a renewed year is billed and paid before it starts, in one dialog each', { timeout }, async () => {
+  const [{ id }] = await contractsOf(2);
+  const { balance } = await accountOf(2);
+  const { next } = await world.call('POST', `/v1/contracts/${id}/renewal`, { fee: 6_300_000, onPaper: true });
+  await world.owners[2].next('确认或提出异议');
+  const page = await world.visits.open(`/statements/${next}`);
+  const form = await openForm(page, '发送账单');
+  await form.getByText('¥63,000.00').waitFor();
+  await inspectScreen('bill', page);
+  await submit(form);
+  await confirm(2, '¥63,000.00');
+  await fillIn(await openForm(page, '登记收款'), { 金额: '63000' });
+  await submit(form);
+  expect(await get(`contracts/${next}/statement`)).toMatchObject({ isAdvance: true, closing: 0 });
+  expect((await get('customers/customer-2/account')).contracts).toMatchObject([
+    { contract: id, balance },
+    { contract: next, balance: -6_300_000 },
+  ]);
+});
+
 test('a lost customer takes one dialog, and still owes its debt', { timeout }, async () => {
   const page = await openContract(4);
   await submit(await openForm(page, '登记客户流失'));

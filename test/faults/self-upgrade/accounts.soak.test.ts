@@ -1,81 +1,89 @@
-/** Data folders of formats 7 and 9, each with a signed statement and an exported year. */
-import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync } from 'node:fs';
+/** Accounts that 0.4.0 has kept: each balance is the same after the upgrade, or staff are shown the difference. */
 import { join } from 'node:path';
 import { rootOf } from '@perennial/devstack/here';
 import { randomBase } from '@perennial/devstack/ports';
-import { periodOn } from '@perennial/domain/contract/periods';
-import { sign, withPasskey } from '@perennial/legacy-erp/demo/http';
-import { signInAs } from '@perennial/legacy-erp/demo/run';
-import { expect, test, vi } from 'vitest';
+import { dayAt } from '@perennial/domain/time/china';
+import { addDays } from '@perennial/domain/time/dates';
+import { expect, test } from 'vitest';
 import { buildOf } from './builds.ts';
 import { startIn } from './start.ts';
 
-const verifier = join(rootOf(), 'packages/features/src/audit/bundle/verify.py');
+const today = dayAt(Date.now());
+const year = Number(today.slice(0, 4));
+const termOf = (first) => ({ from: `${first}-01-01`, to: `${first}-12-31` });
 
-test.each([
-  { commit: 'bc3c0eb3', hasLedger: false },
-  { commit: 'ac9769dc0', hasLedger: true },
-])(
-  'the statements and bundles of $commit still verify, and its balance stays',
-  { timeout: 1_200_000 },
-  async ({ commit, hasLedger }) => {
-    const old = await buildOf(commit);
-    const [dir, portBase] = [join(old, 'data'), await randomBase()];
-    const { ready, stop } = await startIn(old, dir, portBase, {}, []);
-    const send = async (path, body?) => {
-      const headers = { 'authorization': `Bearer ${ready.keys.lead}`, 'content-type': 'application/json' };
-      const response = await fetch(`${ready.intake}/v1/${path}`, {
-        headers,
-        ...(body && { method: 'POST', body: JSON.stringify(body) }),
-      });
-      if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
-      return response;
-    };
-    const call = async (path, body?) => (await send(`contracts/acme-service${path}`, body)).json();
-    const contract = await call('');
-    const period = periodOn(contract, 'quarter', contract.from).name;
-    const verifiedYear = async () => {
-      const folder = mkdtempSync(join(old, 'year-'));
-      const response = await send(`contract-years/acme-service.${contract.from.slice(0, 4)}/export`);
-      execFileSync('tar', ['-xzm', '-C', folder], { input: await response.bytes() });
-      const { status, stdout, stderr } = spawnSync('python3', [verifier, folder], { encoding: 'utf8' });
-      expect(status, stdout + stderr).toBe(0);
-      return { stdout, signed: readFileSync(join(folder, `statements/${submitted.no}.json`), 'utf8') };
-    };
-
-    const { no } = await call('/payments', { amount: 864_000, paidOn: contract.from, reference: 'mistyped' });
-    await call('/payments/reverse', { no, reason: 'mistyped' });
-    const submitted = await call('/statement', { period });
-    const owner = await withPasskey(await signInAs(ready, 'customer-owner'));
-    await vi.waitFor(() => sign(owner, submitted.approval), { timeout: 30_000, interval: 2_000 });
-    const before = {
-      quarter: await call(`/statement?period=${period}`),
-      year: await call('/statement'),
-      ...(await verifiedYear()),
-    };
-    expect(before.quarter.state).toBe('confirmed');
-
-    await stop();
-    await startIn(rootOf(), dir, portBase, {});
-    expect(await call(`/statement?period=${period}`)).toMatchObject(before.quarter);
-    // The demo's open tickets go on earning credits.
-    const withoutCredits = ({ closing, totals }) => closing - totals.credit;
-    expect(withoutCredits(await call('/statement'))).toBe(withoutCredits(before.year));
-    const { upgradeDifferences } = await (await send('receivables')).json();
-    expect(upgradeDifferences).toMatchObject(
-      hasLedger
-        ? []
-        : [
-            { id: no, amount: 864_000 },
-            { id: no, amount: -864_000 },
-          ],
-    );
-    expect(await verifiedYear()).toEqual({
-      signed: before.signed,
-      stdout: expect.stringMatching(
-        hasLedger ? /files match the audit log/ : /taken as recorded: \d+ ledger entries/,
-      ),
+const clientOf =
+  ({ intake, keys }) =>
+  async (method, path, body?) => {
+    const response = await fetch(`${intake}/v1/${path}`, {
+      method,
+      headers: {
+        'Authorization': `Bearer ${keys.lead}`,
+        'Content-Type': 'application/json',
+        'Idempotency-Key': crypto.randomUUID(),
+        'X-Reason': 'test',
+      },
+      body: JSON.stringify(body),
     });
+    const json = await response.json();
+    expect(response.ok, `${path}: ${JSON.stringify(json)}`).toBe(true);
+    return json;
+  };
+
+/** Each customer has last year's contract for ¥12,000 and this year's for ¥36,000. */
+const customers = {
+  'unpaid': {},
+  'by-contract': { pay: [[`contracts/by-contract-${year}`, 5_000_000]] },
+  'by-customer': { pay: [['customers/by-customer', 4_800_000]] },
+  'old-debt': { pay: [['customers/old-debt', 3_600_000]] },
+  'reversed': { pay: [['customers/reversed', 100_000]], reverse: true },
+  'taxed': {
+    terms: { annualFee: { currency: 'CNY', amount: 5_000_000 }, instalments: 'month', tax: { percent: 13 } },
   },
-);
+  'amended': { amendment: { annualFee: { currency: 'CNY', amount: 4_800_000 } } },
+};
+
+const enter = async (call, customer, { terms, pay = [], reverse, amendment }) => {
+  await call('PUT', 'registers/customers', { rows: [{ id: customer, name: customer }] });
+  const { file } = await call('GET', `contracts/${(await call('GET', 'contracts')).items[0].id}/source`);
+  const { matrix, levels, timeZone } = file;
+  const fileOf = (first, amount) => ({
+    ...{ id: `${customer}-${first}`, customer, matrix, levels, timeZone, ...termOf(first) },
+    annualFee: { currency: 'CNY', amount },
+    ...terms,
+  });
+  await call('POST', 'contracts', fileOf(year - 1, 1_200_000));
+  await call('POST', 'contracts', fileOf(year, 3_600_000));
+  if (amendment)
+    await call('POST', `contracts?effectiveFrom=${addDays(today, -1)}`, { ...fileOf(year, 0), ...amendment });
+  for (const [door, amount] of pay) {
+    const { no } = await call('POST', `${door}/payments`, { amount, paidOn: today, reference: 'bank' });
+    if (reverse) await call('POST', `${door}/payments/reverse`, { no, reason: 'wrong' });
+  }
+};
+
+const balancesOf = async (call) => {
+  const accounts = await Promise.all(
+    Object.keys(customers).map((id) => call('GET', `customers/${id}/account`)),
+  );
+  return Object.fromEntries(
+    accounts.flatMap(({ contracts }) => contracts.map(({ contract, balance }) => [contract, balance])),
+  );
+};
+
+test('the balances of 0.4.0 stay, but for the listed differences', { timeout: 900_000 }, async () => {
+  const old = await buildOf('0d1bbbf9a');
+  const [dir, portBase] = [join(old, 'data'), await randomBase()];
+  const { ready, stop } = await startIn(old, dir, portBase, {});
+  for (const [id, account] of Object.entries(customers)) await enter(clientOf(ready), id, account);
+  const expected = await balancesOf(clientOf(ready));
+  await stop();
+
+  const call = clientOf((await startIn(rootOf(), dir, portBase, {})).ready);
+  const { upgradeDifferences } = await call('GET', 'receivables');
+  for (const { contract, amount } of upgradeDifferences) expected[contract] += amount;
+  expect(await balancesOf(call)).toEqual(expected);
+  expect(new Set(upgradeDifferences.map(({ contract }) => contract))).toEqual(
+    new Set([`old-debt-${year - 1}`, `old-debt-${year}`, `taxed-${year - 1}`]),
+  );
+});

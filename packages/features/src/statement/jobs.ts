@@ -2,8 +2,8 @@ import { dayMs } from '@perennial/domain/calendar/dates';
 import { defineJobs, type JobDeps } from '../background.ts';
 import { notifyOfCredit } from '../credit/actions/notify.ts';
 import { notifyVendor } from './actions/notify.ts';
+import { postLedger } from './actions/post.ts';
 import { meta } from './meta.ts';
-import { postedLedger } from './queries/posted.ts';
 import { submittedOf } from './queries/submitted.ts';
 
 /** Long enough to cover a night on which the task did not run. */
@@ -11,7 +11,7 @@ const announceWithinMs = 3 * dayMs;
 
 const post = async (deps: JobDeps, tenant: string, customer: string): Promise<void> => {
   const { store, now } = deps;
-  const { scope, sources, entries } = await postedLedger(
+  const { scope, sources, entries } = await postLedger(
     store,
     { tenant, requestId: 'ledgers' },
     customer,
@@ -28,7 +28,7 @@ const post = async (deps: JobDeps, tenant: string, customer: string): Promise<vo
         await notifyVendor(deps, one, 'outdated');
 };
 
-/** Puts new instalments and credits into the audit log, also for customers whose account nobody opens. */
+/** Posts what no command has: instalments, overage and credits. */
 const postLedgers = async (deps: JobDeps): Promise<void> => {
   const { store, logger } = deps;
   const failures: unknown[] = [];

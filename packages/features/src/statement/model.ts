@@ -3,6 +3,7 @@
 import { periodName } from '@perennial/domain/attainment/schema';
 import { isCurrency } from '@perennial/domain/contract/currency';
 import { creditStates } from '@perennial/domain/credit/rules';
+import { serviceUnits } from '@perennial/domain/entitlement/rules';
 import { rule } from '@perennial/domain/input/rule';
 import { entryKinds } from '@perennial/domain/ledger/rules';
 import { postingSchema } from '@perennial/domain/ledger/schema';
@@ -26,6 +27,16 @@ export const statementLine = postingSchema.omit({ contract: true, currency: true
   reference: z.string().optional().describe('Of a payment, one-off charge or discount'),
   reversedOn: z.string().optional(),
   isPrice: z.boolean().optional().describe('The charge is the vendor’s price for a piece of work'),
+  use: z
+    .object({
+      unit: z.enum(serviceUnits),
+      included: z.number().describe('In the allowance’s period'),
+      used: z.number().describe('By this work'),
+      billed: z.number(),
+      rate: z.int(),
+    })
+    .optional()
+    .describe('Of overage, in hours, days or items'),
 });
 export type StatementLine = z.infer<typeof statementLine>;
 
@@ -38,6 +49,10 @@ export const statementSchema = z.object({
   timeZone: z.string(),
   period: z.object({ name: z.string(), from: z.string(), to: z.string() }),
   through: z.string().describe('The last day that it covers: today, in a running period'),
+  isAdvance: z
+    .boolean()
+    .optional()
+    .describe('The period has not begun, so this is a bill that goes up to its first instalment'),
   opening: z.int(),
   lines: z.array(statementLine),
   totals: z.partialRecord(z.enum(lineKinds), z.int()),
@@ -88,6 +103,7 @@ export const allocation = z.array(shareSchema).max(100).describe('The rest settl
 export const customerPaymentBody = paymentBody.extend({
   reference: paymentBody.shape.reference.optional(),
   currency: currency.optional().describe('Required if the customer’s contracts differ in it'),
+  contract: registerId.optional().describe('Settled first, before the oldest debts'),
   allocation: allocation.optional(),
 });
 
@@ -181,6 +197,10 @@ export type Receivables = z.infer<typeof receivablesSchema>;
 
 export const confirmationStates = ['draft', 'pending', 'returned', 'withdrawn', 'confirmed'] as const;
 
+export const workSchema = z.object({ title: z.string().optional(), from: z.string(), to: z.string() });
+
+export type Work = z.infer<typeof workSchema>;
+
 /** `text` is the statement as canonical JSON, and `hash` its SHA-256. */
 export type LoadedStatement = {
   statement: Statement;
@@ -194,6 +214,10 @@ export type LoadedStatement = {
   payee?: Payee | undefined;
   /** Paid under the contract and not included in `closing`. Not part of `text` either. */
   paidSince?: number | undefined;
+  /** What each overage was for, by the line's `about`. A title may name a person, so it is not part of `text`. */
+  works?: Record<string, Work> | undefined;
+  /** The statement that was submitted in place of this returned or withdrawn one. */
+  replacedBy?: string | undefined;
   /** The owner's reason for returning it. */
   objection?: string | undefined;
   /** The names of the owners who would be asked to confirm it. */

@@ -7,11 +7,15 @@ import type { itemBody, Payee, paymentBody, Share, StatementLine } from './model
 
 type OfContract = StoredRecord & { no: string; customer: string; contract: string };
 
-/** Entered by a person. A wrong one is reversed, never deleted. `copy` tells separate, identical ones apart. */
-export type Entered = OfContract & { reversedOn?: string; copy?: string };
+/**
+ * Entered by a person. A wrong one is reversed, never deleted. `request` is the key of the request that recorded it, and
+ * `copy` tells separate, identical ones apart.
+ */
+export type Entered = OfContract & { reversedOn?: string; request?: string; copy?: string };
 
-/** With `allocation`, even an empty one, it is the customer's, and `contract` holds only what no debt needs. */
-export type Payment = Entered & Omit<z.infer<typeof paymentBody>, 'separate'> & { allocation?: Share[] };
+/** It is the customer's. `contract` holds what no debt needs, and with `isForContract` it is also settled first. */
+export type Payment = Entered &
+  Omit<z.infer<typeof paymentBody>, 'separate'> & { allocation: Share[]; isForContract?: true | undefined };
 
 /** `work`: the number of the customization, training or visit whose price it is. A price may be 0. */
 export type AccountItem = Entered & Omit<z.infer<typeof itemBody>, 'separate'> & { work?: string };
@@ -25,6 +29,8 @@ export type SubmittedStatement = OfContract & {
   to: string;
   text: string;
   hash: string;
+  /** A bill for a period that had not begun. It closes no days. */
+  isAdvance?: true | undefined;
   /** The ledger's last entry at the time. Later ones cannot change it. */
   lastEntry?: number;
   /** In place of `lastEntry`, from releases without a ledger: every line up to `to`. */

@@ -24,7 +24,7 @@ import { loadStatement, statementInput } from './report/load.ts';
 
 const statementFormats = [...reportFormats, 'xlsx'] as const;
 
-const sheetOf = ({ statement, state, hash, payee, paidSince }: LoadedStatement, lang: Locale) => {
+const sheetOf = ({ statement, state, hash, payee, paidSince, works }: LoadedStatement, lang: Locale) => {
   const { vendorName = '', customerName, contract, period, currency } = statement;
   const t = accountMessages(lang);
   return {
@@ -33,7 +33,7 @@ const sheetOf = ({ statement, state, hash, payee, paidSince }: LoadedStatement, 
     data: [
       [contract, customerName, period.name, currency, t(`state.${state}`)].map(heading),
       accountHeadings(lang).map(heading),
-      ...accountRows(statement, lang).map(({ date, item, about = '', amount, balance }) => [
+      ...accountRows({ ...statement, works }, lang).map(({ date, item, about = '', amount, balance }) => [
         { value: new Date(date), type: Date, format: 'yyyy-mm-dd' },
         text(item),
         text(about),

@@ -6,8 +6,12 @@ import { defineMessages } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import { type LoadedStatement, lineKinds } from './model.ts';
+import { itemText, lastDueOn } from './report/lines.ts';
 
 const messages = defineMessages(en, zhCN);
+
+/** A longer statement is summed up by kind, and its PDF has the lines. */
+const maxListed = 20;
 
 export const statementSummary = (
   no: string,
@@ -15,30 +19,27 @@ export const statementSummary = (
   { statement, paidSince }: LoadedStatement,
 ): Summary => {
   const { period, currency, opening, totals, closing, lines, otherCurrencies = [] } = statement;
+  const { isAdvance } = statement;
   const unsettled = lines.filter(({ state }) => state === 'proposed' || state === 'disputed').length;
   return summarize(messages, (t, common, locale) => {
     const money = (amount: number): string => amountText(amount, currency, locale);
-    const balance = { to: period.to, amount: money(Math.abs(closing)) };
+    const balance = { to: statement.through, amount: money(Math.abs(closing)) };
+    const owed = isAdvance ? t('billed', { ...balance, date: lastDueOn(statement) }) : t('owed', balance);
+    const labelled = (label: string, amount: number): string =>
+      common('labelled', { label, text: money(amount) });
+    const entries =
+      lines.length <= maxListed
+        ? lines.map((line) => labelled(`${line.date} ${itemText(line, locale, { currency })}`, line.amount))
+        : lineKinds.flatMap((kind) =>
+            totals[kind] ? labelled(t(kind === 'opening' ? 'entered' : kind), totals[kind]) : [],
+          );
     return {
       title: t('title', { no, ...period }),
       // Not by its title, which may name a person: signed text cannot be erased.
       request: t('request', { from: contract.from }),
-      changes: [
-        common('labelled', {
-          label: t(statement.isOpeningUnknown ? 'earlier' : 'opening'),
-          text: money(opening),
-        }),
-        ...lineKinds.flatMap((kind) =>
-          totals[kind]
-            ? common('labelled', {
-                label: t(kind === 'opening' ? 'entered' : kind),
-                text: money(totals[kind]),
-              })
-            : [],
-        ),
-      ],
+      changes: [labelled(t(statement.isOpeningUnknown ? 'earlier' : 'opening'), opening), ...entries],
       money: [
-        closing === 0 ? t('settled', balance) : t(closing > 0 ? 'owed' : 'overpaid', balance),
+        closing > 0 ? owed : t(closing === 0 ? 'settled' : 'overpaid', balance),
         paidSince !== undefined && t('paidSince', { amount: money(paidSince) }),
         ...otherCurrencies.map((one) =>
           t('otherCurrency', { amount: amountText(one.closing, one.currency, locale) }),
@@ -47,7 +48,7 @@ export const statementSummary = (
         t('checkPayments'),
         t('noInvoice'),
       ],
-      time: [t('time', period)],
+      time: [t(isAdvance ? 'billTime' : 'time', period)],
       risk: [t('risk'), unsettled > 0 && t('unsettled', { count: unsettled })],
       unchecked: [],
       refusal: [t('refusal')],

@@ -15,7 +15,7 @@ import { sendBundle } from '../audit/bundle/send.ts';
 import { storedSource } from '../audit/bundle/stored-source.ts';
 import { type BundleSource, bundleFiles } from '../audit/bundle/write.ts';
 import { yearDelivery } from '../contract-year/queries/delivered.ts';
-import { postedLedger } from '../statement/queries/posted.ts';
+import { postLedger } from '../statement/actions/post.ts';
 import { contentsOf, fileOf } from './api/contents.ts';
 import type { ExportedYear } from './api/item.ts';
 import { type Proof, proofsIn, proofsOf } from './api/proofs.ts';
@@ -72,7 +72,7 @@ export const routes: Routes = (app, deps) => {
       };
       const [{ tenant }, { customer }, stream] = [scope, year.contract, `year-bundle/${id}`];
       // Posting comes first, so that it does not count as a change during the export.
-      await postedLedger(store, scope, customer, year.now);
+      await postLedger(store, scope, customer, year.now);
       const changedSince = await store.customerLog.watch({ tenant, customer });
       const { entries, files, stored, manifestHash, streams } = await contentsOf(of, deps);
       const rows = files.length + stored.length;

@@ -104,7 +104,9 @@ export type Rows = Record<RecordCollection, RecordRow> &
       /** The id of an unfinished rotation of the audit signing keys. */
       signingRotation?: string;
       jobBackfills?: string[];
-      /** When a store without ledgers was upgraded. */
+      /** The accounts have yet to take their step to format 11. */
+      hasOldAccounts?: true;
+      /** Until then: when a store without ledgers was upgraded. */
       ledgerSince?: number;
     };
     keyHolders: KeyHolderRow;
@@ -179,8 +181,8 @@ export type Rows = Record<RecordCollection, RecordRow> &
       /** The contract as applied. A calendar reference without a version follows the newest one. */
       draft: ContractDraft;
       effectiveFrom: number;
-      worse?: ContractVersion['worse'];
-    } & Stamp;
+    } & Pick<ContractVersion, 'worse' | 'carries' | 'fileHash'> &
+      Stamp;
     /** `{tenant}/{id}/{version}`. `file` is kept so that later holiday imports can rebuild the calendar. */
     calendars: {
       _id: string;

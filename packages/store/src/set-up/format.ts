@@ -17,7 +17,8 @@ import { StoreNotUsable } from './not-usable.ts';
  * queues all jobs in one outbox, and counts allowances and caps by each contract's own periods.
  * 8: has the watchdog's findings and the ids of applied commands. 9: has ledgers, opening positions and service plans.
  * 10: indexes ratings, due starts, and refiled tickets, whose breaches earn no credits.
- * 11: has the settings of older vendors and ticket rules, which no longer equal the schemas' defaults.
+ * 11: has the settings of older vendors and ticket rules, which no longer equal the schemas' defaults. Every customer has
+ *     a ledger, and every payment an allocation.
  */
 export const storeFormat = 11;
 
@@ -63,7 +64,8 @@ export const setUp = async (uri: string, context: StoreContext): Promise<void> =
     { _id: 'store' },
     {
       $max: { format: storeFormat, oldestCompatible: oldestCompatibleFormat },
-      // Each customer's first posting takes over the accounts of the contracts that are older than this.
+      // The rules of accounts belong to a module, which takes their step when it next opens the store.
+      ...(format > 0 && format < 11 && { $set: { hasOldAccounts: true } }),
       ...(format > 0 && format < 9 && { $min: { ledgerSince: context.now() } }),
       $addToSet: { jobBackfills: { $each: backfilled } },
     },

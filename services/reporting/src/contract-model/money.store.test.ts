@@ -3,9 +3,9 @@ import { aClock, aContract, allServices } from '@perennial/domain/contract/testi
 import { systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import { reverse } from '@perennial/features/statement/actions/enter';
+import { postLedger } from '@perennial/features/statement/actions/post';
 import { receivePayment } from '@perennial/features/statement/actions/receive';
 import { receivablesOf } from '@perennial/features/statement/queries/balances';
-import { postedLedger } from '@perennial/features/statement/queries/posted';
 import { recordHeld } from '@perennial/features/training/actions/record-held';
 import { sized } from '@perennial/testkit/env';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
@@ -106,8 +106,14 @@ const play = async (scope, { contracts, events }) => {
         1_001 + i,
       );
     if (kind !== 'payment') continue;
-    const { sources } = await postedLedger(store, scope, 'acme', now);
-    const paid = await receivePayment(deps, scope, sources, { amount, paidOn: on, allocation });
+    const { sources } = await postLedger(store, scope, 'acme', now);
+    const paid = await receivePayment(deps, scope, sources, {
+      amount,
+      paidOn: on,
+      allocation,
+      request: `${i}`,
+      separate: true,
+    });
     if (isReversed) mistakes.push(paid);
   }
   now = Date.parse('2026-01-01');

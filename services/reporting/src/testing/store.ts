@@ -136,7 +136,7 @@ export const memoryStore = () => {
         )?.stored;
       },
     },
-    ledgers: { contracts: async () => [], olderContracts: async () => [], allEntries: async () => new Map() },
+    ledgers: { contracts: async () => [], allEntries: async () => new Map() },
     payments: { list: async () => ({ items: [] }) },
     accountItems: { list: async () => ({ items: [] }) },
     accounts: {

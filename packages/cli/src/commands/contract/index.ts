@@ -62,7 +62,7 @@ export const addContracts: AddCommands = (program, cli) => {
 
   contract.command('list').action(() => {
     // People want the terms that apply. Scripts get the newest version, whose number `basedOn` needs.
-    const query = cli.flags.json ? {} : { latest: 'true' };
+    const query = cli.flags.json ? {} : { today: 'true' };
     return cli.printPage(intake.get('/v1/contracts', { query }), contractsTable);
   });
 

@@ -84,6 +84,7 @@ export const registerImportCommand = (parent: Command) =>
     .option('--includes <services>')
     .option('--as-of <date>')
     .option('--difference <answers>')
+    .option('--small-fee <answers>')
     .option('--same-customer <answers>')
     .addOption(choice('--extra-day <answer>', ['drop', 'keep']))
     .addOption(choice('--similar <answer>', ['correct', 'add']))

@@ -54,7 +54,7 @@ export const settleDifference = (
   { contract: written, customer, lastDay, answered }: Account,
   reading: Reading,
 ): { paid: number; discount?: number; difference?: Difference } => {
-  const { note, fail, today, moneyOn = addDays(today, -1) } = reading;
+  const { note, ask, fail, today, moneyOn = addDays(today, -1) } = reading;
   const currency = currencyOf(written);
   const unpaid = unpaidIn(rows, currency, reading);
   if (!unpaid) return { paid };
@@ -76,7 +76,7 @@ export const settleDifference = (
   const words = { customer, paid: text(paid), unpaid: text(amount), fee: text(fee), gap: text(gap) };
   const answer = answerAt(reading.difference, cell) ?? (answered?.gap === gap ? answered.answer : undefined);
   if (!answer || (answer === 'discount' && gap < 0)) {
-    note(
+    ask(
       cell,
       msg(gap > 0 ? 'workbook.shortfall' : 'workbook.excess', words),
       gap > 0 ? 'shortfall' : 'excess',

@@ -27,7 +27,7 @@ const grouped = (findings: Finding[], headingAt?: HeadingAt): FieldFault[] =>
     }));
   });
 
-export const collectFindings = (headingAt: HeadingAt) => {
+export const collectFindings = (headingAt: HeadingAt, isPreview: boolean) => {
   const errors: Finding[] = [];
   const notes: Finding[] = [];
   return {
@@ -35,6 +35,9 @@ export const collectFindings = (headingAt: HeadingAt) => {
       void errors.push({ cell, code, message }),
     note: (cell: string, message: Message, code = 'assumed'): undefined =>
       void notes.push({ cell, code, message }),
+    /** A question about money. A preview shows it beside its figures, and the import stops at it. */
+    ask: (cell: string, message: Message, code: string): undefined =>
+      void (isPreview ? notes : errors).push({ cell, code, message }),
     warnings: (): FieldFault[] => grouped(notes),
     /** @throws DomainError `request.invalid` if there are errors. */
     check: (): void => {

@@ -31,7 +31,7 @@ const runImport = async (deps: UseCaseDeps, scope: Scope, bytes: Uint8Array, opt
   const { store } = deps;
   const { dryRun, reason } = options;
   const { sheets, ignored, title, headingAt } = await readRows(bytes, options);
-  const findings = collectFindings(headingAt);
+  const findings = collectFindings(headingAt, dryRun);
 
   const tooMany = () => new TableError('tooMany', msg('workbook.tooMany', limits));
   // Before the names are compared with each other. A customer may be spelled in two ways.

@@ -89,11 +89,14 @@ test('the date and the services can be given at a second import', async () => {
 
 test('a difference between paid and unpaid is asked about once, and the answer can change', async () => {
   const file = (unpaid = 0) => `${head},未收\n清江,${term},27000,${unpaid}\n淮阴,${term},20000,0`;
-  const first = await load(file());
-  expect(first.warnings.filter(({ code }) => code === 'shortfall')).toMatchObject([
-    { path: '/F2' },
-    { path: '/F3' },
-  ]);
+  const questions = [{ path: '/F2' }, { path: '/F3' }];
+  const { warnings } = await load(file(), 'dryRun=true');
+  expect(warnings.filter(({ code }) => code === 'shortfall')).toMatchObject(questions);
+  expect(await upload('registers/customers/import', file())).toMatchObject({
+    status: 422,
+    json: { errors: questions },
+  });
+  const first = await load(file(), 'difference=paid');
   const balances = () => Promise.all(first.customers.map(({ contracts }) => owed(contracts[0])));
   expect(await balances()).toEqual([3_000, 10_000]);
   expect((await load(file(), 'difference=paid,F2=discount')).contract).toMatchObject({
@@ -178,4 +181,10 @@ test('a total with a remark is no contract', async () => {
     'dryRun=true',
   );
   expect(contract).toMatchObject({ annualFee: 3_000_000, paid: 10_000 });
+});
+
+test('a fee that may be in 万 stops the import until it is answered', async () => {
+  const file = '客户,开始日期,年费\n小额,2026/3/1,8';
+  expect((await upload('registers/customers/import', file)).json.errors).toMatchObject([{ path: '/C2' }]);
+  expect(await owed((await load(file, 'smallFee=yuan')).contract)).toBe(8);
 });

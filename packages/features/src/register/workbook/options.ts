@@ -5,7 +5,7 @@ import { z } from 'zod';
 
 /** A sheet's name may hold commas, so only one after an answer separates. */
 const answersIn = (text: string) =>
-  text.split(/(?<=(?:^|[=,])(?:discount|paid|unpaid|yes|no)),/).map((part) => {
+  text.split(/(?<=(?:^|[=,])(?:discount|paid|unpaid|yes|no|yuan)),/).map((part) => {
     const at = part.lastIndexOf('=');
     return { cell: part.slice(0, Math.max(0, at)).trim(), answer: part.slice(at + 1) };
   });
@@ -48,8 +48,9 @@ export const workbookQuery = z.object({
     .optional()
     .describe('The day as of which the sums hold. Default: from the title, or yesterday'),
   difference: answers('discount', 'paid', 'unpaid').describe(
-    'If paid and unpaid do not add up to the fee: `discount`, or the column that is right, `paid` (default) or `unpaid`. By cell: `F2=discount,F7=paid`',
+    'If paid and unpaid do not add up to the fee: `discount`, or the column that is right, `paid` or `unpaid`. By cell: `F2=discount,F7=paid`',
   ),
+  smallFee: answers('yuan').describe('Confirms fees below 1,000 yuan: `yuan`. By cell: `E2=yuan`'),
   sameCustomer: answers('yes', 'no').describe(
     'Whether a similar name is the same customer: `yes` or `no` (default). By cell: `A2=yes,A7=no`',
   ),

@@ -59,9 +59,10 @@ export const planPayments = async (
   const { store, scope, changes, note, today } = planning;
   const { id, customer } = contract;
   const current = isNew ? undefined : sumOf(await store.openings.get(scope, id));
-  const stored = isNew
-    ? []
-    : (await store.accounts.payments(scope, contract)).filter(({ reversedOn }) => !reversedOn);
+  // The sheet has a contract's own payment whole, also where a part of it settles another contract.
+  const stored = (isNew ? [] : await store.accounts.payments(scope, contract))
+    .filter((one) => !one.reversedOn && (!one.isForContract || one.contract === id))
+    .map((one) => (one.isForContract ? { ...one, amount: one.total ?? one.amount } : one));
   const base = origin.payments ?? [];
   const { payments, cell } = paid;
   const isWhole = replacesEarlier(planning, paid, origin, currencyOf(contract));

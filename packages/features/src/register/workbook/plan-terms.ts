@@ -25,6 +25,7 @@ import { isSame } from './compare.ts';
 import { mergeFields, type Planning } from './planning.ts';
 import { clausesFor, type Predecessor } from './predecessor.ts';
 import type { Row } from './read.ts';
+import { askIfSmall } from './read-money.ts';
 
 export type Wanted = {
   row: Row;
@@ -61,7 +62,7 @@ const planVersion = async (planning: Planning, wanted: Wanted, file: object, bas
       store,
       scope,
       { draft, ...pinned },
-      { effectiveFrom: draft.from, basedOn, reason, now },
+      { effectiveFrom: draft.from, basedOn, asWritten: true, reason, now },
     );
     return {
       draft,
@@ -86,6 +87,7 @@ export const createContract = async (
   const { row, terms, customer } = wanted;
   const { clauses, ...source } = clausesFor(planning, { ...wanted, cell: row.cell('plan') }, predecessor);
   if (!terms.annualFee) planning.note(row.cell('fee', 'total'), msg('workbook.noFee'));
+  askIfSmall(row, terms.annualFee, planning);
   const customerName = [customer.name, terms.sites && row.values.site, origin.number]
     .filter(Boolean)
     .join(' ');
@@ -173,6 +175,7 @@ export const correctContract = async (
     },
     (field) => row.cell(...columnsOf[field]),
   );
+  askIfSmall(row, taken.annualFee, planning);
   const { change, plan: nextPlan } = clauseChange(planning, wanted, origin, old);
   const formerName = planning.customers.find((one) => one.id === customer.id)?.name ?? customer.name;
   const titles = retitled(old, { ...wanted, terms: { ...terms, from: taken.from ?? old.from } }, formerName);

@@ -1,15 +1,17 @@
 /** A contract's fee and payments, from all of its rows. */
 
-import { monthsPer, periodsIn } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { yearRangesOf } from '@perennial/domain/contract/years';
 import { feeOver } from '@perennial/domain/fee/earned';
 import type { Money } from '@perennial/domain/input/money';
 import { shareOf } from '@perennial/domain/ledger/rules';
 import { addDays, addMonths, daysIn, periodsOf } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
+import { amountText } from '@perennial/messages/format/money';
 import { msg } from '@perennial/messages/message';
 import type { DatedPayment, Difference, OpeningSum } from '../records.ts';
 import { type Account, settleDifference } from './difference.ts';
+import { answerAt } from './options.ts';
 import type { Row } from './read.ts';
 import { readAmount, shareIn } from './read-amount.ts';
 import { lenient, type Reading, readDate } from './read-term.ts';
@@ -22,11 +24,18 @@ const yearsIn = (term: DateRange): number => {
   return addMonths(term.from, months) === addDays(term.to, 1) ? months / 12 : daysIn(term) / 365;
 };
 
+/** For a fee that is new, so that the next import does not ask again. A cell that names its unit needs no question. */
+export const askIfSmall = (row: Row, fee: Money | undefined, { ask, smallFee }: Reading): void => {
+  const column = row.values.fee === undefined ? 'total' : 'fee';
+  const isSmall = fee?.currency === 'CNY' && fee.amount > 0 && fee.amount < plausibleFee;
+  const cell = row.cell(column);
+  if (isSmall && !/[元万]/.test(row.values[column] ?? '') && !answerAt(smallFee, cell))
+    ask(cell, msg('workbook.smallFee', { fee: amountText(fee.amount, fee.currency, 'zh-CN') }), 'smallFee');
+};
+
 export const readFee = (row: Row, term: DateRange, reading: Reading): Money | undefined => {
   const column = row.values.fee === undefined ? 'total' : 'fee';
   const fee = readAmount(row, column, reading);
-  if (fee?.currency === 'CNY' && fee.amount > 0 && fee.amount < plausibleFee)
-    reading.note(row.cell(column), msg('workbook.smallFee'));
   if (fee?.currency === 'CNY' && fee.amount >= plausibleFee * 1e5)
     return reading.fail(row.cell(column), msg('workbook.largeFee'), 'amount');
   const total = column === 'fee' ? readAmount(row, 'total', lenient(reading)) : undefined;
@@ -60,23 +69,17 @@ const paidIn = (
   return share === undefined ? reading.note(cell, msg('workbook.paidUnclear')) : Math.round(whole * share);
 };
 
-/** Rounded for each instalment, as on the statement. */
-const taxOn = (contract: Contract, fee: Money): number => {
-  const { from, tax, instalments = 'year', paymentSchedule } = contract;
-  if (!tax) return 0;
-  const usual =
-    instalments === 'half-year' || instalments === 'once'
-      ? periodsOf(contract, monthsPer[instalments])
-      : periodsIn(contract, instalments, contract);
-  return (paymentSchedule ? periodsOf(contract, 12) : usual)
-    .map((period) => feeOver(contract, [{ from, annual: fee.amount }], period))
-    .reduce((sum, amount) => sum + shareOf(amount, tax.milliPct), 0);
+/** For the whole term, with tax. The tax is rounded for each year, as on the statement. */
+export const wholeFee = (contract: Contract): number | undefined => {
+  const { from, annualFee, tax } = contract;
+  if (!annualFee) return undefined;
+  return (tax ? yearRangesOf(contract) : [])
+    .map((year) => feeOver(contract, [{ from, annual: annualFee.amount }], year))
+    .reduce(
+      (sum, fee) => sum + shareOf(fee, tax?.milliPct ?? 0),
+      Math.round(annualFee.amount * yearsIn(contract)),
+    );
 };
-
-/** For the whole term, with tax. */
-export const wholeFee = (contract: Contract): number | undefined =>
-  contract.annualFee &&
-  Math.round(contract.annualFee.amount * yearsIn(contract)) + taxOn(contract, contract.annualFee);
 
 /** Without `opening`, the file has only dated payments. */
 export type Paid = {

@@ -61,7 +61,7 @@ export const writeCustomers =
       }
       await payments.insertAll(
         scope,
-        changes.payments.map((one) => ({ ...one, openedAt })),
+        changes.payments.map((one) => ({ ...one, allocation: [], isForContract: true, openedAt })),
         'recorded',
       );
 

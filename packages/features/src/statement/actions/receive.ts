@@ -11,10 +11,11 @@ import type { customerPaymentBody, Share } from '../model.ts';
 import { paymentsIn, type SettlingPayment } from '../queries/payments.ts';
 import type { Payment } from '../records.ts';
 import { currencyOn, type Sources } from '../rules/postings.ts';
-import { enter, requirePast } from './enter.ts';
+import { type Attempt, enter, identicalTo, requirePast } from './enter.ts';
+import { postLedger } from './post.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
-type Received = Omit<z.output<typeof customerPaymentBody>, 'separate'> & Pick<Payment, 'copy'>;
+type Received = z.output<typeof customerPaymentBody> & Attempt;
 
 const inCurrency = (sources: readonly Sources[], currency: string): Sources[] =>
   sources.filter(({ versions }) => versions.some(({ contract }) => currencyOf(contract) === currency));
@@ -48,45 +49,68 @@ const checkAllocation = (
     throw invalidField('/allocation', 'range', msg('statement.overAllocated'));
 };
 
-export const receivePayment = (
+const namedIn = (sources: readonly Sources[], id: string): Sources => {
+  const named = sources.find(({ contract }) => contract.id === id);
+  if (!named) throw invalidField('/contract', 'unknown', msg('contract.notFound', { contract: id }));
+  return named;
+};
+
+/** One transfer may be entered in equal parts under two contracts. */
+const isIdentical = (one: SettlingPayment, given: Received, currency: string): boolean =>
+  !one.reversedOn &&
+  one.amount === given.amount &&
+  one.paidOn === given.paidOn &&
+  one.reference === (given.reference ?? '') &&
+  one.currency === currency &&
+  (given.contract === undefined ||
+    given.contract === one.contract ||
+    (!one.isForContract && one.settles.some(({ contract }) => contract === given.contract)));
+
+/** @throws DomainError `register.conflict` for an identical payment, unless it is `separate` or the request is repeated. */
+export const receivePayment = async (
   deps: Deps,
   scope: Scope,
   sources: readonly Sources[],
-  { currency = onlyCurrency(sources), reference = '', allocation = [], ...given }: Received,
+  given: Received,
 ): Promise<Payment & { repeated?: true }> => {
-  const { amount, paidOn } = given;
-  const same = paymentsIn(sources).find(
-    (one) =>
-      !one.reversedOn &&
-      one.amount === amount &&
-      one.paidOn === paidOn &&
-      one.reference === reference &&
-      one.currency === currency,
-  );
-  const latestFirst = inCurrency(sources, currency).sort((a, b) =>
+  const { amount, paidOn, reference = '', allocation = [], request, separate } = given;
+  const named = given.contract === undefined ? undefined : namedIn(sources, given.contract);
+  const { currency = named ? currencyOn(named.versions, paidOn) : onlyCurrency(sources) } = given;
+  const known = paymentsIn(sources);
+  const repeat = known.find((one) => one.request === request);
+  if (repeat) return { ...repeat, repeated: true };
+  const identical = !separate && known.find((one) => isIdentical(one, given, currency));
+  if (identical) throw identicalTo(identical);
+
+  const latestFirst = inCurrency(named ? [named] : sources, currency).sort((a, b) =>
     b.contract.to.localeCompare(a.contract.to),
   );
-  // The store recognises a repeat only under the same contract.
-  const holder =
-    latestFirst.find(({ contract }) => (same ? contract.id === same.contract : includes(contract, paidOn))) ??
-    latestFirst[0];
-  if (!holder) throw invalidField('/currency', 'currency', msg('statement.noContractIn', { currency }));
+  const holder = latestFirst.find(({ contract }) => includes(contract, paidOn)) ?? latestFirst[0];
+  if (!holder)
+    throw invalidField(
+      '/currency',
+      'currency',
+      msg(named ? 'statement.otherCurrency' : 'statement.noContractIn', { currency }),
+    );
   const { contract, versions } = holder;
   requirePast('/paidOn', paidOn, contract, deps.now());
   checkAllocation(sources, { amount, currency }, allocation);
-  return enter(deps, scope, deps.store.payments, {
-    ...given,
+  const payment = {
+    amount,
+    paidOn,
     ...(currency !== currencyOn(versions, paidOn) && { currency }),
     reference,
     allocation,
     contract: contract.id,
+    ...(named && { isForContract: true as const }),
     customer: contract.customer,
     openedAt: deps.now(),
-  });
+  };
+  return enter(deps, scope, deps.store.payments, payment, { request, separate });
 };
 
 export const allocatePayment = async (
-  { store }: Deps,
+  { store, now }: Deps,
   scope: Scope,
   sources: readonly Sources[],
   payment: SettlingPayment,
@@ -97,11 +121,12 @@ export const allocatePayment = async (
   await store.payments.update(scope, no, (old) => {
     if (old.reversedOn)
       throw new DomainError('record.illegalTransition', msg('statement.isReversed', { no }));
-    if (JSON.stringify(old.allocation) === JSON.stringify(allocation)) return undefined;
+    if (!old.isForContract && JSON.stringify(old.allocation) === JSON.stringify(allocation)) return undefined;
     return {
-      record: { ...old, allocation },
+      record: { ...old, allocation, isForContract: undefined },
       action: 'allocated',
-      changes: [{ path: '/allocation', old: old.allocation ?? null, new: allocation }],
+      changes: [{ path: '/allocation', old: old.allocation, new: allocation }],
     };
   });
+  await postLedger(store, scope, payment.customer, now());
 };

@@ -13,14 +13,15 @@ import type { LoadedStatement } from '../model.ts';
 import { type Asked, draftStatement, submissionOf } from '../queries/read.ts';
 import { confirmationOf, loadSubmitted } from '../queries/submitted.ts';
 import { statementSummary } from '../summary.ts';
+import { postLedger } from './post.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'> & {
   withdraw: (approval: string, replacedBy: string) => Promise<void>;
 };
 
 /**
- * Freezes the statement of a period, at most up to today, withdraws the pending ones that overlap it, and asks the
- * customer's owner to sign it. Safe to repeat.
+ * Freezes the statement of a period up to today, or the bill of one that has not begun. Withdraws the pending ones that
+ * overlap it, and asks the customer's owner to confirm it. Safe to repeat.
  */
 export const submitStatement = async (
   { store, now, withdraw }: Deps,
@@ -29,10 +30,11 @@ export const submitStatement = async (
   asked: Asked,
 ): Promise<LoadedStatement> => {
   const [days, today] = [periodDates(asked.period), dateAt(contract.timeZone, now())];
-  if (days.from > today)
+  if (days.from > today && days.from > contract.to)
     throw new DomainError('report.early', msg('statement.periodOpen', { period: asked.period }));
-  const period = days.to > today ? `${days.from}..${today}` : asked.period;
-  const draft = await draftStatement(store, scope, contract, { ...asked, period }, now());
+  const period = days.from <= today && today < days.to ? `${days.from}..${today}` : asked.period;
+  const ledger = await postLedger(store, scope, contract.customer, now());
+  const draft = await draftStatement(store, scope, contract, { ...asked, period }, now(), ledger);
   const known = submissionOf(draft);
   if (known?.state === 'confirmed' || known?.state === 'pending') return known;
   const { statement, text, hash, entries, paidSince, submitted } = draft;
@@ -48,6 +50,7 @@ export const submitStatement = async (
       to,
       text,
       hash,
+      ...(statement.isAdvance && { isAdvance: true }),
       lastEntry: entries.length,
       openedAt: now(),
     },
@@ -59,7 +62,7 @@ export const submitStatement = async (
     if (state === 'pending' && approval && overlaps) await withdraw(approval, record.no);
   }
   const textIn = (locale: Locale): string =>
-    accountMessages(locale)('consent', {
+    accountMessages(locale)(statement.isAdvance ? 'billConsent' : 'consent', {
       no: record.no,
       contract: contract.id,
       from,

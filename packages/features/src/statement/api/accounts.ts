@@ -5,9 +5,10 @@ import { instant, list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../api-deps.ts';
 import { findContract } from '../../contract/api/index.ts';
+import { postLedger } from '../actions/post.ts';
 import { accountSchema, receivablesSchema } from '../model.ts';
-import { accountOf, receivablesOf } from '../queries/balances.ts';
-import { postedLedger } from '../queries/posted.ts';
+import { accountFrom, accountOf, receivablesOf } from '../queries/balances.ts';
+import { ledgerOf } from '../queries/ledger.ts';
 import { findCustomer, tag } from './entered.ts';
 
 const account = model('CustomerAccount', accountSchema.shape);
@@ -38,7 +39,7 @@ export const accountRoutes: Routes = (app, { store, now }) => {
     handle: async (c, { respond }) => {
       const { scope } = c.var;
       const customer = await findCustomer({ store, now }, scope, c.req.param('id'));
-      return respond({ items: (await postedLedger(store, scope, customer, now())).entries });
+      return respond({ items: (await ledgerOf(store, scope, customer, now())).entries });
     },
   });
   route(app, {
@@ -58,7 +59,7 @@ export const accountRoutes: Routes = (app, { store, now }) => {
       if (debts.length === 0) throw new DomainError('record.illegalTransition', msg('statement.running'));
       const balances = Object.fromEntries(debts.map(({ currency, balance }) => [currency, balance]));
       await store.confirmedDebts.create(scope, { id, customer, balances, openedAt: now() }, 'recorded');
-      return respond(await accountOf(store, scope, customer, now()));
+      return respond(accountFrom(await postLedger(store, scope, customer, now())));
     },
   });
   route(app, {

@@ -1,6 +1,6 @@
 import { notFound } from '@perennial/domain/errors';
 import { reasonIfChanged } from '@perennial/domain/reason/schema';
-import type { Scope } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { requestKey } from '@perennial/feature-kit/http/request-key';
 import { msg } from '@perennial/messages/message';
 import { list, model } from '@perennial/service-kit/response';
@@ -12,9 +12,9 @@ import { reverse } from '../actions/enter.ts';
 import { allocatePayment, receivePayment } from '../actions/receive.ts';
 import { allocation, customerPaymentBody } from '../model.ts';
 import { paymentsIn, type SettlingPayment } from '../queries/payments.ts';
-import { postedLedger } from '../queries/posted.ts';
+import { sourcesOf } from '../queries/sources.ts';
 import type { Sources } from '../rules/postings.ts';
-import { enteredShape, factsOn, findCustomer, reversal, tag } from './entered.ts';
+import { enteredShape, factsOn, findCustomer, identical, reversal, tag } from './entered.ts';
 
 const shares = z.array(z.object({ contract: z.string(), amount: z.int() }));
 
@@ -32,7 +32,6 @@ const shown = (sources: readonly Sources[], payment: SettlingPayment) => {
     .map((one) => factsOn(one, paidOn));
   return {
     ...payment,
-    allocation: payment.allocation ?? settles,
     settles: reversedOn ? [] : settles,
     ...(facts.every(({ isEarly }) => isEarly) && { isEarly: true }),
     ...(facts.some(({ isInOpening }) => isInOpening) && { isInOpening: true }),
@@ -47,8 +46,8 @@ const findPayment = (sources: readonly Sources[], no: string) => {
 
 export const customerPaymentRoutes: Routes = (app, deps) => {
   const { store, now } = deps;
-  const posted = async (scope: Scope, id: string): Promise<Sources[]> =>
-    (await postedLedger(store, scope, await findCustomer(deps, scope, id), now())).sources;
+  const sourcesFor = async (scope: Scope, id: string): Promise<Sources[]> =>
+    sourcesOf(store, { ...vendorOf(scope), customer: await findCustomer(deps, scope, id) }, now());
   const writing = { method: 'post', permission: 'credit.write', tag, response } as const;
   route(app, {
     method: 'get',
@@ -58,7 +57,7 @@ export const customerPaymentRoutes: Routes = (app, deps) => {
     tag,
     response: list(response),
     handle: async (c, { respond }) => {
-      const sources = await posted(c.var.scope, c.req.param('id'));
+      const sources = await sourcesFor(c.var.scope, c.req.param('id'));
       return respond({ items: paymentsIn(sources).map((one) => shown(sources, one)) });
     },
   });
@@ -66,33 +65,32 @@ export const customerPaymentRoutes: Routes = (app, deps) => {
     ...writing,
     path: '/v1/customers/:id/payments',
     summary: 'Record a customer’s payment, which settles the oldest debts',
-    description: 'The same amount, date and reference again return the first one, unless `separate` is set.',
     body: customerPaymentBody,
     keyed: true,
-    statuses: { 201: 'The payment' },
+    statuses: { 201: 'The payment', 409: identical },
     handle: async (c, { readBody, respond }) => {
       const [{ scope }, id] = [c.var, c.req.param('id')];
-      const sources = await posted(scope, id);
-      const { separate, ...body } = await readBody();
+      const sources = await sourcesFor(scope, id);
+      const body = await readBody();
       const { no, repeated } = await receivePayment(deps, scope, sources, {
         ...body,
-        ...(separate && { copy: requestKey(c, body) }),
+        request: requestKey(c, body),
       });
-      return respond({ ...findPayment(await posted(scope, id), no), repeated }, 201);
+      return respond({ ...findPayment(await sourcesFor(scope, id), no), repeated }, 201);
     },
   });
   route(app, {
     ...writing,
     path: '/v1/customers/:id/payments/allocate',
     summary: 'Replace the allocation of a payment',
-    description: 'Also for one that was recorded under a contract. Confirmed statements keep their figures.',
+    description: 'Confirmed statements keep their figures.',
     body: z.strictObject({ no: reversal.shape.no, allocation }),
     handle: async (c, { readBody, respond }) => {
       const [{ scope }, id] = [c.var, c.req.param('id')];
-      const sources = await posted(scope, id);
+      const sources = await sourcesFor(scope, id);
       const body = await readBody();
       await allocatePayment(deps, scope, sources, findPayment(sources, body.no), body.allocation);
-      return respond(findPayment(await posted(scope, id), body.no));
+      return respond(findPayment(await sourcesFor(scope, id), body.no));
     },
   });
   route(app, {
@@ -102,11 +100,11 @@ export const customerPaymentRoutes: Routes = (app, deps) => {
     body: reversal.extend({ reason: reasonIfChanged.describe('For the audit trail') }),
     handle: async (c, { readBody, respond }) => {
       const [{ scope }, id] = [c.var, c.req.param('id')];
-      const sources = await posted(scope, id);
+      const sources = await sourcesFor(scope, id);
       const body = await readBody();
       const contract = await findContract(store, scope, findPayment(sources, body.no).contract);
       await reverse(deps, scope, store.payments, contract, body);
-      return respond(findPayment(await posted(scope, id), body.no));
+      return respond(findPayment(await sourcesFor(scope, id), body.no));
     },
   });
 };

@@ -15,6 +15,9 @@ import { currencyOn, type Sources } from '../rules/postings.ts';
 
 export const tag = 'Statements of account';
 
+export const identical =
+  'Another request has recorded the same amount, date and reference. Set `separate` to add this one';
+
 export const reversal = z.strictObject({
   no: z.string().max(40),
   reason: reasonText,
@@ -26,7 +29,7 @@ export const enteredShape = {
   currency: z.string(),
   reference: z.string(),
   reversedOn: z.string().optional(),
-  repeated: z.boolean().optional().describe('An identical one existed, so nothing was added'),
+  repeated: z.boolean().optional().describe('An earlier request with this Idempotency-Key has recorded it'),
   isEarly: z
     .boolean()
     .optional()

@@ -8,7 +8,7 @@ import type { Routes } from '../../api-deps.ts';
 import { enter, requirePast, reverse } from '../actions/enter.ts';
 import { itemBody } from '../model.ts';
 import type { AccountItem } from '../records.ts';
-import { type Account, enteredShape, factsOn, findAccount, reversal, tag } from './entered.ts';
+import { type Account, enteredShape, factsOn, findAccount, identical, reversal, tag } from './entered.ts';
 
 const response = model('AccountItem', {
   ...enteredShape,
@@ -43,11 +43,10 @@ export const itemRoutes: Routes = (app, deps) => {
     path: '/v1/contracts/:id/account-items',
     permission: 'credit.write',
     summary: 'Record a one-off charge or a discount, or note an invoice',
-    description: 'The same amount, date and reference again return the first one, unless `separate` is set.',
     tag,
     body: itemBody,
     keyed: true,
-    statuses: { 201: 'The item' },
+    statuses: { 201: 'The item', 409: identical },
     response,
     handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
@@ -59,13 +58,9 @@ export const itemRoutes: Routes = (app, deps) => {
         throw invalidField('/dueOn', 'range', msg('statement.dueOn'));
       if (currency && currency !== factsOn(account, body.date).currency)
         throw invalidField('/date', 'currency', msg('statement.currencyOnDay', { currency }));
-      const record = await enter(deps, scope, store.accountItems, {
-        ...body,
-        ...(separate && { copy: requestKey(c, body) }),
-        contract: contract.id,
-        customer: contract.customer,
-        openedAt: now(),
-      });
+      const item = { ...body, contract: contract.id, customer: contract.customer };
+      const attempt = { request: requestKey(c, [item, separate]), separate };
+      const record = await enter(deps, scope, store.accountItems, { ...item, openedAt: now() }, attempt);
       return respond(shown(record, account), 201);
     },
   });

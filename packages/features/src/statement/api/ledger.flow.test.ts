@@ -75,10 +75,10 @@ test('the vendor hears when a reversed invoice outdates a statement, and when th
   ]);
 });
 
-test('an identical payment counts once, unless it is separate; a retry of that counts once too', async () => {
+test('an identical payment is refused, unless it is separate; a retry of that counts once too', async () => {
   await signUp('twins');
-  const [one, same] = [await pay('twins', 500_000), await pay('twins', 500_000)];
-  expect([one.repeated, same]).toEqual([undefined, { ...one, repeated: true }]);
+  await pay('twins', 500_000);
+  await expect(pay('twins', 500_000)).rejects.toThrow('"code":"identical"');
   const body = { amount: 500_000, paidOn: '2026-03-05', reference: '服务费', separate: true };
   for (const _ of [1, 2]) await t.say('lei', 'POST', '/v1/contracts/twins/payments', body, 'the-same-key');
   expect((await statement('twins')).totals.payment).toBe(-1_000_000);

@@ -44,8 +44,9 @@ const customer = async (id, years = { 2025: fee(16_000), 2026: fee(36_000) }) =>
 
 test('one transfer settles two contracts, once, and is reversed as a whole', async () => {
   const { pay, owed } = await customer('both');
-  const [{ no }, again] = await Promise.all([pay(52_000), pay(52_000)]);
-  expect([again.no, await owed()]).toEqual([no, [0, 0]]);
+  const both = await Promise.all([pay(52_000), pay(52_000)]);
+  const [{ no }, again] = both[0].no ? both : both.toReversed();
+  expect([again.errors, await owed()]).toMatchObject([[{ code: 'identical' }], [0, 0]]);
   expect((await get('contracts/both-2025/payments')).items).toMatchObject([
     { no, amount: 16_000, total: 52_000 },
   ]);
@@ -53,15 +54,15 @@ test('one transfer settles two contracts, once, and is reversed as a whole', asy
   expect(await owed()).toEqual([16_000, 36_000]);
 });
 
-test('a contract’s own payment stays there until the bookkeeper allocates it', async () => {
+test('a contract’s own payment settles other debts with its rest, unless the bookkeeper allocates it', async () => {
   const { post, pay, owed } = await customer('own');
   const { no } = await t.post('contracts/own-2026/payments', {
     amount: 52_000,
     paidOn: '2026-03-05',
     reference: 'x',
   });
-  expect(await pay(52_000, { reference: 'x' })).toMatchObject({ no, repeated: true });
-  expect(await owed()).toEqual([16_000, -16_000]);
+  expect(await pay(52_000, { reference: 'x' })).toMatchObject({ status: 409, messageParams: { no } });
+  expect(await owed()).toEqual([0, 0]);
   await post('/allocate', { no, allocation: [{ contract: 'own-2026', amount: 40_000 }] });
   expect(await owed()).toEqual([4_000, -4_000]);
   for (const [contract, amount] of [

@@ -1,16 +1,16 @@
-import { currencyOf } from '@perennial/domain/contract/currency';
-import { invalidField } from '@perennial/domain/errors';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { requestKey } from '@perennial/feature-kit/http/request-key';
-import { msg } from '@perennial/messages/message';
 import { list, model, type ViewOf } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
-import { enter, requirePast, reverse } from '../actions/enter.ts';
+import { reverse } from '../actions/enter.ts';
+import { receivePayment } from '../actions/receive.ts';
 import { paymentBody } from '../model.ts';
 import { paymentsUnder } from '../queries/payments.ts';
+import { sourcesOf } from '../queries/sources.ts';
 import type { Payment } from '../records.ts';
-import { type Account, enteredShape, factsOn, findAccount, reversal, tag } from './entered.ts';
+import { type Account, enteredShape, factsOn, findAccount, identical, reversal, tag } from './entered.ts';
 
 const response = model('Payment', {
   ...enteredShape,
@@ -42,29 +42,19 @@ export const paymentRoutes: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/contracts/:id/payments',
     permission: 'credit.write',
-    summary: 'Record a payment',
-    description: 'The same amount, date and reference again return the first one, unless `separate` is set.',
+    summary: 'Record a payment, which settles this contract and then the oldest debts',
     tag,
     body: paymentBody,
     keyed: true,
-    statuses: { 201: 'The payment' },
+    statuses: { 201: 'The payment', 409: identical },
     response,
     handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const account = await findAccount(store, scope, c.req.param('id'));
-      const { contract, versions } = account;
-      const { separate, currency, ...body } = await readBody();
-      requirePast('/paidOn', body.paidOn, contract, now());
-      if (currency && !versions.some((one) => currencyOf(one.contract) === currency))
-        throw invalidField('/currency', 'currency', msg('statement.otherCurrency', { currency }));
-      const record = await enter(deps, scope, store.payments, {
-        ...body,
-        ...(currency !== factsOn(account, body.paidOn).currency && { currency }),
-        ...(separate && { copy: requestKey(c, body) }),
-        contract: contract.id,
-        customer: contract.customer,
-        openedAt: now(),
-      });
+      const { id: contract, customer } = account.contract;
+      const body = { ...(await readBody()), contract };
+      const sources = await sourcesOf(store, { ...vendorOf(scope), customer }, now());
+      const record = await receivePayment(deps, scope, sources, { ...body, request: requestKey(c, body) });
       return respond(shown(record, account), 201);
     },
   });

@@ -10,9 +10,9 @@ import type { Session } from '@perennial/store/core/transaction';
 import type { RecordRepository } from '@perennial/store/record/repository';
 import { z } from 'zod';
 import type { IntakeDeps } from '../../api-deps.ts';
+import { postLedger } from '../actions/post.ts';
 import { chargeFor, contractToCharge, type PricedWork, priceOf, reversePrice } from '../actions/price.ts';
 import { priceBody } from '../model.ts';
-import { postedLedger } from '../queries/posted.ts';
 import { tag } from './entered.ts';
 
 type Priceable<R extends StoredRecord> = {
@@ -75,7 +75,7 @@ export const addPriceRoutes = <R extends StoredRecord>(
           await reversePrice(deps, session, scope, id);
           await release(session, scope, record);
         });
-      await postedLedger(store, scope, work.customer, now());
+      await postLedger(store, scope, work.customer, now());
       return respond(await shown(scope, id));
     },
   });

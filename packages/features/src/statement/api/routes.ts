@@ -12,7 +12,13 @@ import { giveApproval } from '../../approval/api/index.ts';
 import { findContract } from '../../contract/api/index.ts';
 import { submitStatement } from '../actions/submit.ts';
 import { accountMessages } from '../messages.ts';
-import { confirmationStates, type LoadedStatement, statementKey, statementSchema } from '../model.ts';
+import {
+  confirmationStates,
+  type LoadedStatement,
+  statementKey,
+  statementSchema,
+  workSchema,
+} from '../model.ts';
 import { tag } from './entered.ts';
 import { payeeResponse } from './payee.ts';
 
@@ -31,6 +37,11 @@ const response = model('AccountStatement', {
     .int()
     .optional()
     .describe('Paid later, and not deducted from `closing`. The hash does not cover it'),
+  works: z
+    .record(z.string(), workSchema)
+    .optional()
+    .describe('What each overage was for, by the line’s `about`. The hash does not cover it'),
+  replacedBy: z.string().optional().describe('The statement that was submitted in its place'),
   hasNoSigner: z.boolean().optional().describe('In the response to a submission: nobody can confirm it yet'),
 });
 
@@ -60,12 +71,12 @@ export const statementRoutes: Routes = (app, deps) => {
     permission: 'statement.submit',
     summary: 'Submit a statement for the customer’s owner to confirm',
     description:
-      'A running period is cut off at today. It withdraws a pending statement that covers any of the same days.',
+      'A running period is cut off at today, and one that has not begun is billed up to its first instalment. It withdraws a pending statement that covers any of the same days.',
     tag,
     body,
     statuses: {
       200: 'The statement with its approval',
-      409: 'The period has not begun, or ends before the opening position',
+      409: 'The period begins after today and after the contract, or ends before the opening position',
     },
     response,
     handle: async (c, { readBody, respond }) => {

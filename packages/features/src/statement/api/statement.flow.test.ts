@@ -1,10 +1,7 @@
 /** One year of money, from the first instalment to the renewal. The expected amounts were worked out on paper. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { answerProposal } from '../../annual-review/actions/decide.ts';
-import { approvalOf } from '../../annual-review/actions/follow.ts';
 import { submitReview } from '../../annual-review/actions/submit.ts';
-import { isAmendedSince } from '../../annual-review/queries/amended.ts';
 import { february, openFebruary } from '../../testing/february.ts';
 import { itemText } from '../report/lines.ts';
 
@@ -24,7 +21,7 @@ const credits = async () => (await t.get('credits')).items.toReversed();
 
 test('a statement has the instalment, the capped credits and each payment once', async () => {
   await t.post('contracts/feb/payments', payment);
-  await t.post('contracts/feb/payments', payment);
+  expect(await statusOf('lei', 'contracts/feb/payments', payment)).toBe(409);
   const found = await statement(first);
   expect(entries(found)).toEqual([
     '2026-02-15 fee 3000000',
@@ -76,8 +73,8 @@ test.each([
   expect(await statusOf('lei', 'contracts/feb/payments', { ...payment, ...over })).toBe(422);
 });
 
-test('only the customer’s owner confirms, and only a period that has begun', async () => {
-  expect(await statusOf('lei', 'contracts/feb/statement', { period: second })).toBe(409);
+test('only the customer’s owner confirms, and no period after the term is billed ahead', async () => {
+  expect(await statusOf('lei', 'contracts/feb/statement', { period: '2027-03' })).toBe(409);
   t.goTo('2026-05-20');
   const { approval } = await t.post('contracts/feb/statement', { period: first });
   await expect(t.sign(approval, 'lei')).rejects.toThrow();
@@ -129,29 +126,23 @@ test('a signed renewal applies at its price alone, and carries the agreed credit
     options: [{ name: 'Faster', targetPercent: 50, feeChangePct: 10 }],
   };
   const review = await signed(await submitReview(deps, scope, 'feb.2026', input), ['pam', 'owen']);
-  const since = (openedAt) => isAmendedSince(t.store, scope, { ...review, openedAt });
-  expect([await since(review.openedAt), await since(0)]).toEqual([false, true]);
-  const chosen = await answerProposal(deps, scope, review, { option: 2 });
-  expect(approvalOf(chosen, { isAmended: true, isUnearned: true }).summary['zh-CN']).toMatchObject({
-    changes: expect.arrayContaining([expect.stringContaining('合同又有修订')]),
-    money: expect.arrayContaining(['新的年服务费：¥132,000.00。', expect.stringContaining('上浮缺少依据')]),
-  });
-  const { draft } = await signed(chosen, ['owen']);
+  expect(
+    await statusOf('lei', `annual-reviews/${review.no}/accept`, { option: 1 }),
+    'no fee was stated',
+  ).toBe(409);
+  const { choice } = await t.post(`annual-reviews/${review.no}/accept`, {});
+  expect(await t.get(`renewals/${choice.renewal}`)).toMatchObject({ state: 'pending', fee: 13_200_000 });
   const renewal = async () =>
     (await t.get('contract-years/feb.2026')).services
       .flatMap(({ obligations }) => obligations)
       .find(({ kind }) => kind === 'renewal').state;
   expect(await renewal()).not.toBe('done');
 
+  await t.renewed(choice.renewal);
+  const { file: draft } = await t.get(`annual-reviews/${review.no}/draft`, 'lei');
+  expect(draft.levels.P1.clocks[0].target).toEqual({ ms: 1_800_000 });
+  expect(await t.post('contracts', draft)).toMatchObject({ created: false });
   const annualFee = { currency: 'CNY', amount: 13_200_001 };
-  for (const over of [
-    { annualFee },
-    { annualFee, id: 'another' },
-    { credits: undefined },
-    { to: '2029-02-14' },
-  ])
-    expect(await statusOf('lei', 'contracts', { ...draft, ...over })).toBe(422);
-  await t.post('contracts', draft);
   t.goTo('2027-02-16');
   expect(await renewal()).toBe('done');
   expect(await statusOf('lei', 'contracts?reason=dearer', { ...draft, annualFee })).toBe(202);

@@ -56,11 +56,6 @@ export const enteredText = (one: Payment | CustomerPayment | AccountItem): strin
 
 export const recordedText = (one: Payment | AccountItem): string => {
   const a = accountMessages(locale());
-  if (one.repeated)
-    return paragraphs(
-      enteredText(one),
-      `${a('repeated', { no: one.no })} ${a('useSeparate', { option: '--separate' })}`,
-    );
   return paragraphs(enteredText(one), one.isEarly && a('isEarly'), one.isInOpening && a('isInOpening'));
 };
 

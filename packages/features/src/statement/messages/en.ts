@@ -1,5 +1,7 @@
 export const errors = {
-  'statement.periodOpen': 'Period {period} has not begun, so it has no statement to confirm.',
+  'statement.periodOpen': 'Period {period} begins after the contract has ended, so it has nothing to bill.',
+  'statement.identical':
+    '{no} already has this amount, date and reference, so nothing was added. If this is another one, repeat it with --separate (API: separate).',
   'statement.outdated':
     'An entry or the balance has changed since this statement was submitted. Reject it, so that the vendor submits the current one.',
   'statement.future': 'The date cannot be in the future.',
@@ -35,6 +37,8 @@ export const summary = {
   'payment': 'Paid by you',
   'adjustment': 'Adjustments to confirmed periods',
   'owed': 'On {to}, you owed {amount}.',
+  'billed': '{amount} is payable by {date}.',
+  'billTime': 'It is the first bill for {from} to {to}, sent before that period begins.',
   'overpaid': 'On {to}, you had {amount} in your favour.',
   'settled': 'On {to}, nothing was owed.',
   'noInvoice': 'This is no invoice, and confirming pays nothing.',
@@ -64,7 +68,7 @@ export const help = {
   'statement export --out': 'the file to write',
   'statement submit': 'ask the customer’s owner to confirm a statement',
   'statement payments': 'list the recorded payments',
-  'statement record-payment': 'record a payment for one contract only',
+  'statement record-payment': 'record a payment, which settles this contract and then the oldest debts',
   'statement record-payment --amount': 'in minor units; a refund is negative',
   'statement record-payment --paid-on': 'the day of the payment, as YYYY-MM-DD',
   'statement record-payment --reference': 'such as the bank’s transaction number',
@@ -136,6 +140,18 @@ export const texts = {
   'proofLead': 'An online confirmation covers the SHA-256 of this statement’s JSON file.',
   'consent':
     'I confirm statement {no} of contract {contract}, from {from} to {to}. Its closing balance is {closing}.',
+  'billConsent': 'I confirm bill {no} of contract {contract}, for {from} to {to}. Its balance is {closing}.',
+  'summary.billed': 'Please pay {amount} by {date}.',
+  'inAdvance': 'Billed in advance; entries up to {date}',
+  'billFor': '{period} (bill in advance)',
+  'sendBill': 'Send the bill',
+  'recordBillLead': 'It pays this contract’s bill first. A refund is negative.',
+  'workDays': '{from} to {to}',
+  'units':
+    '{unit, select, hours {{n, plural, one {# hour} other {# hours}}} days {{n, plural, one {# day} other {# days}}} other {{n, plural, one {# time} other {# times}}}}',
+  'use':
+    'The contract includes {included} in the period. This work took {used}, of which {billed} went beyond that, at {rate} each',
+  'overageReturned': 'An earlier charge is returned',
   'submit': 'Submit for confirmation',
   'noSigner':
     'Nobody can confirm it yet. Add the customer’s owner, and start the customer’s notifications if they are held.',
@@ -187,8 +203,7 @@ export const texts = {
   'itemReference': 'Purpose or invoice number',
   'taxHint': 'Enter a charge or discount without tax: the contract’s {percent} % is added.',
   'number': 'Number',
-  'repeated': '{no} already has this amount, date and reference, so nothing was added.',
-  'useSeparate': 'If this is another one, repeat the command with {option}.',
+  'identical': 'One with this amount, date and reference is recorded already, so nothing was added.',
   'isSame': 'It is the same one',
   'isSeparate': 'It is another one: record it',
   'isInOpening':

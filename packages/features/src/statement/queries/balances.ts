@@ -1,47 +1,25 @@
-/** What a customer owes today, and what all of them do. */
-import type { Contract } from '@perennial/domain/contract/rules';
 import { netted, totalOf } from '@perennial/domain/ledger/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
-import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 import type { Balance, CustomerAccount, Receivables } from '../model.ts';
 import { ageingOf, byAge } from '../rules/ageing.ts';
 import { upcomingFees } from '../rules/fees.ts';
 import { currencyOn } from '../rules/postings.ts';
-import { allLedgers, type Ledger, postedLedger } from './posted.ts';
+import { allLedgers, type Ledger, ledgerOf } from './ledger.ts';
 import type { DetailedSources } from './sources.ts';
-import { loadSubmitted } from './submitted.ts';
 
 type OfContract = CustomerAccount['contracts'][number];
 
-type IsConfirmed = (contract: Contract) => Promise<boolean>;
-
-/** An old contract often shows a debt only because nobody entered its payments. Reads at the first question. */
-const debtConfirmations = (store: Store, scope: Scope): IsConfirmed => {
-  const read = () => Promise.all([store.confirmedDebts.list(scope), store.statements.list(scope)]);
-  let records: ReturnType<typeof read> | undefined;
-  return async ({ id, to }) => {
-    records ??= read();
-    const [debts, statements] = await records;
-    if (debts.items.some((one) => one.id === id)) return true;
-    const last = statements.items.filter((one) => one.contract === id && one.to >= to);
-    return (await Promise.all(last.map((one) => loadSubmitted(store, one)))).some(
-      ({ state }) => state === 'confirmed',
-    );
-  };
-};
-
-const ofContract = async (
+const ofContract = (
   { entries }: Ledger,
-  { contract, today, versions }: DetailedSources,
-  isConfirmed: IsConfirmed,
-): Promise<OfContract[]> => {
+  { contract, today, versions, confirmedAt }: DetailedSources,
+): OfContract[] => {
   const own = entries.filter((entry) => entry.contract === contract.id && entry.date <= today);
   const owed = netted(own, ({ currency }) => [currency]);
   const upcoming = upcomingFees(versions, today);
   const hasEnded = contract.to < today;
-  const counts = !hasEnded || owed.length === 0 || (await isConfirmed(contract));
+  const counts = !hasEnded || owed.length === 0 || confirmedAt !== undefined;
   const open = [...new Set([...owed, ...upcoming].map(({ currency }) => currency))];
   return (open.length > 0 ? open : [currencyOn(versions, today)]).map((currency) => {
     const lines = own.filter((one) => one.currency === currency);
@@ -97,10 +75,8 @@ const ofVendor = (customers: readonly Balance[]): Omit<Balance, 'currency'> => (
   unpaid: sum(customers, (one) => one.unpaid),
 });
 
-const accountFrom = async (ledger: Ledger, isConfirmed: IsConfirmed): Promise<CustomerAccount> => {
-  const contracts = (
-    await Promise.all(ledger.sources.map((one) => ofContract(ledger, one, isConfirmed)))
-  ).flat();
+export const accountFrom = (ledger: Ledger): CustomerAccount => {
+  const contracts = ledger.sources.flatMap((one) => ofContract(ledger, one));
   return {
     customer: ledger.scope.customer,
     balances: byCurrency(contracts, ofCustomer),
@@ -115,10 +91,7 @@ export const accountOf = async (
   scope: Scope,
   customer: string,
   now: number,
-): Promise<CustomerAccount> => {
-  const ledger = await postedLedger(store, scope, customer, now);
-  return accountFrom(ledger, debtConfirmations(store, ledger.scope));
-};
+): Promise<CustomerAccount> => accountFrom(await ledgerOf(store, scope, customer, now));
 
 /** The largest debt first. Customers with nothing unpaid or prepaid are left out. */
 export const receivablesOf = async (store: Store, scope: Scope, now: number): Promise<Receivables> => {
@@ -127,8 +100,7 @@ export const receivablesOf = async (store: Store, scope: Scope, now: number): Pr
     everyItem((page) => store.registers.list(vendorOf(scope), 'customers', page)),
   ]);
   const names = new Map(rows.map(({ id, name }) => [id, name]));
-  const isConfirmed = debtConfirmations(store, vendorOf(scope));
-  const accounts = await inParallel(ledgers, 4, (ledger) => accountFrom(ledger, isConfirmed));
+  const accounts = ledgers.map(accountFrom);
   const items = accounts.flatMap(({ customer, balances }) =>
     balances.map((one) => ({ ...one, customer, customerName: names.get(customer) ?? customer })),
   );

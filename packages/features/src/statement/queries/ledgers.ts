@@ -1,20 +1,27 @@
 /** The stored ledgers. An entry is written once, with its audit event, and never changed. */
+
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { LedgerEntry } from '@perennial/domain/ledger/schema';
 import type { Opening } from '@perennial/domain/opening/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { subjectOf } from '@perennial/store/approval/row';
 import { appendAudit } from '@perennial/store/audit/append';
 import { entryOf } from '@perennial/store/audit/entry';
 import { historyFrom, type VersionInForce } from '@perennial/store/contract/history';
 import type { StoreContext } from '@perennial/store/core/context';
 import { chargesOf } from '@perennial/store/entitlement/ledger';
 import type { Charge } from '@perennial/store/entitlement/port';
+import type { SubmittedStatement } from '../records.ts';
+import { confirmationOf } from './submitted.ts';
 
 export type CustomerScope = Scope & { customer: string };
 
 export type ContractFacts = {
   contract: Contract;
   history: VersionInForce[];
+  enteredAt: number;
+  /** Each version, by its number. */
+  written: Map<number, Contract>;
   opening: Opening | undefined;
   charges: Charge[];
 };
@@ -62,6 +69,8 @@ export const ledgerRepository = ({ rows, transact, now }: StoreContext) => ({
       .map(({ id, contract }) => ({
         contract,
         history: historyFrom(byId.get(id) ?? []),
+        enteredAt: Math.min(...(byId.get(id) ?? []).map(({ createdAt }) => createdAt)),
+        written: new Map(byId.get(id)?.map((one) => [one.version, one.contract])),
         opening: openingOf.get(id),
         charges: (billedTo.get(contract.customer) ?? []).flatMap((row) => chargesOf(row, id)),
       }));
@@ -96,15 +105,31 @@ export const ledgerRepository = ({ rows, transact, now }: StoreContext) => ({
       return true;
     });
   },
-  /** The ids of the scope's contracts that a release without a ledger created. */
-  async olderContracts({ tenant, customer }: Scope): Promise<string[]> {
-    const { ledgerSince } = (await rows.storeInfo.findOne({ _id: 'store' })) ?? {};
-    if (ledgerSince === undefined) return [];
-    return rows.contracts.distinct('id', {
-      tenant,
-      ...(customer !== undefined && { customer }),
-      createdAt: { $lt: ledgerSince },
-    });
+  /** When the owner confirmed each of these statements, by number. Unconfirmed ones are absent. */
+  async confirmations(
+    tenant: string,
+    statements: readonly SubmittedStatement[],
+  ): Promise<Map<string, number>> {
+    const wanted = new Map(statements.map(confirmationOf).map((one) => [subjectOf(one), one]));
+    const found = await rows.approvals
+      .find({ tenant, subject: { $in: [...wanted.keys()] }, state: 'approved' })
+      .toArray();
+    return new Map(
+      found.flatMap(({ subject, record: { record, policy, approvedAt = 0 } }) => {
+        const asked = wanted.get(subject);
+        return asked?.record.hash === record.hash && asked.policy.id === policy.id
+          ? [[record.id, approvedAt] as const]
+          : [];
+      }),
+    );
+  },
+
+  /** Runs `upgrade` for each vendor of a store that comes from an earlier format, and then notes that it is done. */
+  async whileUpgrading(upgrade: (tenant: string, ledgerSince?: number) => Promise<void>): Promise<void> {
+    const { hasOldAccounts, ledgerSince } = (await rows.storeInfo.findOne({ _id: 'store' })) ?? {};
+    if (!hasOldAccounts) return;
+    for (const tenant of await rows.contracts.distinct('tenant')) await upgrade(tenant, ledgerSince);
+    await rows.storeInfo.updateOne({ _id: 'store' }, { $unset: { hasOldAccounts: 1, ledgerSince: 1 } });
   },
   /** Those with a contract. */
   customers: (tenant: string): Promise<string[]> => rows.contracts.distinct('customer', { tenant }),

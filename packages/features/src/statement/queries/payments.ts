@@ -39,7 +39,8 @@ export const paymentsUnder = async (
   now: number,
 ): Promise<(Payment & { total?: number })[]> =>
   paymentsIn(await sourcesOf(store, { ...vendorOf(scope), customer }, now)).flatMap((one) => {
-    const { amount } = one.settles.find(({ contract }) => contract === id) ?? {};
+    const isNamed = one.isForContract && one.contract === id;
+    const { amount = isNamed ? 0 : undefined } = one.settles.find(({ contract }) => contract === id) ?? {};
     const paidAt = Date.parse(one.paidOn);
     if (amount === undefined || !overlapsPeriod(scope, paidAt, paidAt + 1)) return [];
     return { ...one, amount, ...(amount !== one.amount && { total: one.amount }) };

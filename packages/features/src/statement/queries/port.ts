@@ -9,7 +9,10 @@ export type Accounts = {
    */
   read(scope: Scope, key: StatementKey): Promise<LoadedStatement | undefined>;
   /** With this contract's part of each payment that settles several. */
-  payments(scope: Scope, contract: { id: string; customer: string }): Promise<Payment[]>;
+  payments(
+    scope: Scope,
+    contract: { id: string; customer: string },
+  ): Promise<(Payment & { total?: number })[]>;
   /** Whether it no longer holds, as after a payment that was recorded late. */
   isOutdated(scope: Scope, record: SubmittedStatement): Promise<boolean>;
 };

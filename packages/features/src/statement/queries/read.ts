@@ -1,5 +1,6 @@
 import { requireCovered } from '@perennial/domain/access/covered';
 import { periodDates } from '@perennial/domain/attainment/period';
+import { sharesOfYear } from '@perennial/domain/contract/payment/shares';
 import { periodAt } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { notFound } from '@perennial/domain/errors';
@@ -8,18 +9,20 @@ import { netted, totalOf } from '@perennial/domain/ledger/rules';
 import type { LedgerEntry } from '@perennial/domain/ledger/schema';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
-import { addDays, earlier, spanOf } from '@perennial/domain/time/dates';
+import { addDays, earlier, later, spanOf } from '@perennial/domain/time/dates';
+import type { DateRange } from '@perennial/domain/time/rules';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
-import type { LoadedStatement, Statement } from '../model.ts';
+import type { LoadedStatement, Statement, StatementLine } from '../model.ts';
 import { currencyOn } from '../rules/postings.ts';
-import { balancesOf, isOutdated, paidAfter } from '../rules/view.ts';
+import { balancesOf, billedIn, isOutdated, paidAfter } from '../rules/view.ts';
+import { type Ledger, ledgerOf, upToDate } from './ledger.ts';
 import { payeeOf } from './payee.ts';
 import { paymentsUnder } from './payments.ts';
 import type { Accounts } from './port.ts';
-import { postedLedger } from './posted.ts';
 import { sendingOf } from './sending.ts';
 import { confirmedIn, loadSubmitted, type Submitted, submittedOf } from './submitted.ts';
+import { worksOf } from './works.ts';
 
 /** `restated`: late entries stay on their own dates, even if a part of this period is confirmed. */
 export type Asked = { period: string; currency?: string | undefined; restated?: true };
@@ -39,16 +42,33 @@ const withPaidSince = (
   return { ...one, paidSince: paidAfter(entriesOf(statement, entries), statement.through, frozen) };
 };
 
-/** From the ledger as it is now. */
+/** The day of a period's first instalment. */
+const firstChargeOn = (contract: Contract, period: DateRange): string => {
+  const [share = period.from] = sharesOfYear(contract, period)
+    .map(({ on }) => on)
+    .sort();
+  return earlier(period.to, later(period.from, share));
+};
+
+/** The entries that the ledger will have on a later day, unless something is recorded before then. */
+const projected = ({ entries, sources }: Ledger, today: string, now: number): LedgerEntry[] =>
+  upToDate(
+    entries,
+    sources.map((one) => ({ ...one, today })),
+    now,
+  );
+
+/** From the ledger as it is now, or as the caller has just posted it. */
 export const draftStatement = async (
   store: Store,
   asker: Scope,
   { id, customer, timeZone }: Contract,
   asked: Asked,
   now: number,
+  posted?: Ledger,
 ): Promise<Draft> => {
   const [ledger, submitted, { name: customerName = customer } = {}, vendor] = await Promise.all([
-    postedLedger(store, asker, customer, now),
+    posted ?? ledgerOf(store, asker, customer, now),
     submittedOf(store, vendorOf(asker), id),
     store.registers.get(vendorOf(asker), 'customers', customer),
     store.identity.vendors.get(asker.tenant),
@@ -57,9 +77,11 @@ export const draftStatement = async (
   if (!sources) throw notFound(msg('contract.notFound', { contract: id }));
   const { today, versions, details, items, opening } = sources;
   const period = { name: asked.period, ...periodDates(asked.period) };
-  const through = earlier(period.to, today);
+  const isAdvance = today < period.from && period.from <= sources.contract.to;
+  const through = isAdvance ? firstChargeOn(sources.contract, period) : earlier(period.to, today);
+  const entries = isAdvance ? projected(ledger, through, now) : ledger.entries;
   const { currency = currencyOn(versions, period.from) } = asked;
-  const own = ledger.entries.filter(({ contract }) => contract === id);
+  const own = entries.filter(({ contract }) => contract === id);
   // A running period shows what was entered after today's confirmation at once, not only as tomorrow's adjustment.
   const closedIn = (code: string) =>
     confirmedIn(submitted, code).filter(
@@ -84,7 +106,11 @@ export const draftStatement = async (
   const invoicedBefore = moneyOn <= through && currencyOn(versions, moneyOn) === currency ? invoiced : 0;
   const isUndatedAfter = (day: string): boolean =>
     totalOf(own.filter(({ kind, date }) => kind === 'opening' && date > day)) !== 0;
-  const others = ledger.entries.filter(({ contract, date }) => contract !== id && date <= through);
+  const others = entries.filter(({ contract, date }) => contract !== id && date <= through);
+  const detailed = (line: StatementLine): StatementLine => {
+    const entry = line.id.replace(/^adjustment\//, '');
+    return { ...line, ...(details.get(entry) ?? details.get(`${entry} ${line.adjusts?.date ?? line.date}`)) };
+  };
   const statement: Statement = {
     contract: id,
     customer,
@@ -94,8 +120,9 @@ export const draftStatement = async (
     timeZone,
     period,
     through,
+    ...(isAdvance && { isAdvance }),
     ...balances,
-    lines: balances.lines.map((line) => ({ ...line, ...details.get(line.id.replace(/^adjustment\//, '')) })),
+    lines: balances.lines.map(detailed),
     ...(otherCurrencies.length > 0 && { otherCurrencies }),
     ...((invoices.length > 0 || invoicedBefore > 0) && { invoiced: invoicedBefore + totalOf(invoices) }),
     ...(netted(others, (one) => [one.contract, one.currency]).length > 0 && { hasOtherBalances: true }),
@@ -114,7 +141,7 @@ export const draftStatement = async (
   };
 };
 
-/** The confirmed statement of the draft's period, or else the draft as it was submitted. */
+/** The confirmed statement of the draft's period, or else the draft as it was submitted. A bill never stands for its period. */
 export const submissionOf = ({
   statement: current,
   hash,
@@ -124,10 +151,13 @@ export const submissionOf = ({
   const { period, currency } = current;
   const same = submitted.filter(
     ({ record, statement }) =>
-      record.from === period.from && record.to === period.to && statement.currency === currency,
+      record.from === period.from &&
+      record.to === period.to &&
+      statement.currency === currency &&
+      statement.isAdvance === current.isAdvance,
   );
   const found =
-    same.findLast(({ state }) => state === 'confirmed') ??
+    same.findLast(({ state, record }) => state === 'confirmed' && !record.isAdvance) ??
     same.findLast(
       (one) => one.hash === hash || (one.state !== 'withdrawn' && !isOutdated(one.statement, current)),
     );
@@ -161,18 +191,19 @@ export const accounts = (storeOf: () => Store, now: () => number): Accounts => (
     const found = record
       ? withPaidSince(
           await loadSubmitted(store, record),
-          (await postedLedger(store, scope, contract.customer, now())).entries,
+          (await ledgerOf(store, scope, contract.customer, now())).entries,
           await submittedOf(store, vendorOf(scope), contract.id),
         )
       : await ofPeriod();
     const { startsAt, endsAt } = spanOf(contract.timeZone, found.statement.period);
     requireCovered(scope, found.statement.period.name, startsAt, Math.min(endsAt, now()));
-    const [payee, sending] = await Promise.all([
+    const [payee, sending, works] = await Promise.all([
       payeeOf(store, scope),
-      sendingOf(store, scope, found.statement),
+      sendingOf(store, scope, found),
+      worksOf(store, scope, found.statement),
     ]);
     // An auditor may not read other periods' payments.
-    return { ...found, ...(scope.period && { paidSince: undefined }), ...sending, payee };
+    return { ...found, ...(scope.period && { paidSince: undefined }), ...sending, payee, works };
   },
   payments: (scope, contract) => paymentsUnder(storeOf(), scope, contract, now()),
   async isOutdated(scope, record) {
@@ -180,6 +211,9 @@ export const accounts = (storeOf: () => Store, now: () => number): Accounts => (
     if (!contract) return false;
     const submitted: Statement = JSON.parse(record.text);
     const asked = { period: submitted.period.name, currency: submitted.currency };
-    return isOutdated(submitted, (await draftStatement(storeOf(), scope, contract, asked, now())).statement);
+    const { statement } = await draftStatement(storeOf(), scope, contract, asked, now());
+    return submitted.isAdvance
+      ? billedIn(submitted, submitted.through) !== billedIn(statement, submitted.through)
+      : isOutdated(submitted, statement);
   },
 });

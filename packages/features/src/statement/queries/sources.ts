@@ -1,5 +1,6 @@
 /** Reads the records that move a customer's balance. */
 
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { periodOn } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
@@ -8,8 +9,11 @@ import { totalOf } from '@perennial/domain/ledger/rules';
 import { isCredited } from '@perennial/domain/quarterly-report/evidence';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt, earlier } from '@perennial/domain/time/dates';
+import { endOf } from '@perennial/store/contract/effective';
 import { historyOf, type VersionInForce } from '@perennial/store/contract/history';
 import { successorOf } from '@perennial/store/contract/successor';
+import type { Charge } from '@perennial/store/entitlement/port';
+import { useAt } from '@perennial/store/entitlement/use-of';
 import { everyItem } from '@perennial/store/every-item';
 import type { CreditRecord } from '@perennial/store/ports';
 import type { RecordRepository } from '@perennial/store/record/repository';
@@ -21,11 +25,12 @@ import { goesToNextFee, isCarried } from '../rules/carried.ts';
 import type { Versions } from '../rules/fees.ts';
 import type { Sources } from '../rules/postings.ts';
 import { transferId } from '../rules/transfer.ts';
+import { confirmedDebts } from './confirmed-debts.ts';
 import type { ContractFacts } from './ledgers.ts';
 
-type Detail = Pick<StatementLine, 'state' | 'reference' | 'reversedOn' | 'isPrice'>;
+type Detail = Pick<StatementLine, 'state' | 'reference' | 'reversedOn' | 'isPrice' | 'use'>;
 
-/** `details`: what a statement says about an entry besides its amount, by the entry's id. */
+/** `details`: what a statement says about an entry besides its amount, by the entry's id. Overage adds its date. */
 export type DetailedSources = Sources & { details: Map<string, Detail> };
 
 type Carry = { from: Contract; to: Contract; amount: number };
@@ -100,12 +105,22 @@ export const versionsOf = async (store: Store, scope: Scope, newest: Contract): 
 /** Of one customer. */
 type Records = { credits: CreditRecord[]; payments: Payment[]; items: AccountItem[] };
 
+const useOf = ({ written }: ContractFacts, charge: Charge): StatementLine['use'] => {
+  const { service, unit, version, countsAt, units, billed, rate = 0 } = charge;
+  const terms = written.get(version);
+  const clause = terms?.services?.[service];
+  const limit = terms && clause && useAt(terms, service, clause, countsAt).counter.limit;
+  const shown = (amount: number): number => amount / (unit === 'hours' ? hourMs : 1);
+  return { unit, rate, included: shown(limit ?? 0), used: shown(units), billed: shown(billed) };
+};
+
 const ofContract = (
-  { contract, history, opening, charges }: ContractFacts,
+  facts: ContractFacts,
   records: Records,
   carries: readonly Carry[],
   now: number,
 ): DetailedSources => {
+  const { contract, history, enteredAt, opening, charges } = facts;
   const { id, timeZone } = contract;
   const isOwn = (record: { contract: string }): boolean => record.contract === id;
   const [credits, items] = [records.credits.filter(isOwn), records.items.filter(isOwn)];
@@ -115,6 +130,9 @@ const ofContract = (
     for (const entry of [no, transferId(no)]) details.set(entry, { reference, reversedOn });
   for (const { no, reference, reversedOn, work } of items)
     details.set(no, { reference, reversedOn, ...(work && { isPrice: true }) });
+  // A day on which the work is charged again has only the difference, which its last state explains.
+  for (const charge of charges.filter(({ amount }) => amount > 0))
+    details.set(`overage/${charge.subject} ${bookedOn(charge.at)}`, { use: useOf(facts, charge) });
   for (const { id: credited, credit } of credits) {
     const state = reportedState(credit);
     details.set(`credit/${credited}`, {
@@ -125,6 +143,7 @@ const ofContract = (
     contract,
     today: dateAt(timeZone, now),
     versions: versionsFrom(history, contract),
+    enteredAt,
     opening,
     payments: records.payments.filter(isOwn),
     items,
@@ -166,10 +185,12 @@ export const sourcesOf = async (store: Store, scope: Scope, now: number): Promis
     scope.customer === undefined ? [undefined] : contracts.map(({ contract }) => ({ contract: contract.id }));
   const listed = async <R>(records: RecordRepository<R>): Promise<R[]> =>
     (await Promise.all(queries.map((query) => records.list(scope, query)))).flatMap((page) => page.items);
-  const [credits, payments, items] = await Promise.all([
+  const ended = contracts.flatMap(({ contract }) => (endOf(contract) <= now ? contract : []));
+  const [credits, payments, items, confirmed] = await Promise.all([
     everyItem((page) => store.credits.list(scope, page)).then(byCustomer),
     listed(store.payments).then(byCustomer),
     listed(store.accountItems).then(byCustomer),
+    ended.length > 0 ? confirmedDebts(store, scope, ended, await listed(store.statements)) : undefined,
   ]);
   const sources: DetailedSources[] = [];
   for (const [id, own] of Map.groupBy(contracts, ({ contract }) => contract.customer)) {
@@ -182,7 +203,11 @@ export const sourcesOf = async (store: Store, scope: Scope, now: number): Promis
     const carries = (
       await Promise.all(all.map((one) => carriedFrom(store, scope, one, all, records.credits)))
     ).flat();
-    sources.push(...own.map((one) => ofContract(one, records, carries, now)));
+    for (const one of own)
+      sources.push({
+        ...ofContract(one, records, carries, now),
+        confirmedAt: confirmed?.get(one.contract.id),
+      });
   }
   return sources;
 };

@@ -56,5 +56,6 @@ export const submittedOf = async (store: Store, scope: Scope, contract: string):
 export const confirmedIn = (submitted: readonly Submitted[], currency: string): SubmittedStatement[] =>
   submitted
     .filter(({ state, statement }) => state === 'confirmed' && statement.currency === currency)
+    .filter(({ statement }) => !statement.isAdvance)
     .map(({ record }) => record)
     .filter((one, i, all) => !all.slice(i + 1).some(({ to, ledger }) => ledger && to === one.to));

@@ -12,7 +12,7 @@ import { signaturesSection } from '@perennial/report-layout/page/signatures';
 import { formatter } from '@perennial/report-layout/quarterly-report/format';
 import { accountMessages } from '../messages.ts';
 import { type LoadedStatement, lineKinds } from '../model.ts';
-import { accountHeadings, accountNotes, accountRows, payeeLines } from './lines.ts';
+import { accountHeadings, accountNotes, accountRows, lastDueOn, payeeLines } from './lines.ts';
 
 const tones = {
   draft: 'open',
@@ -22,11 +22,16 @@ const tones = {
   confirmed: 'good',
 } as const;
 
-const summary = ({ statement, state, payee, paidSince }: LoadedStatement, lang: Locale): Answer[] => {
+const summary = (loaded: LoadedStatement, lang: Locale): Answer[] => {
+  const { statement, state, payee, paidSince, replacedBy } = loaded;
   const { closing, through, period, currency, timeZone, lines, unknownBefore } = statement;
   const a = accountMessages(lang);
-  const standing = closing > 0 ? 'due' : 'overpaid';
-  const balance = { date: through, amount: formatter(lang, timeZone).money(Math.abs(closing), currency) };
+  const owes = statement.isAdvance ? 'billed' : 'due';
+  const standing = closing > 0 ? owes : 'overpaid';
+  const balance = {
+    date: standing === 'billed' ? lastDueOn(statement) : through,
+    amount: formatter(lang, timeZone).money(Math.abs(closing), currency),
+  };
   const disputed = lines.filter((line) => line.state === 'disputed').length;
   const nothingOwed =
     through < period.from ? a('summary.notBegun', { date: period.from }) : a('summary.settled', balance);
@@ -34,7 +39,7 @@ const summary = ({ statement, state, payee, paidSince }: LoadedStatement, lang: 
     ...(unknownBefore ? [] : [closing === 0 ? nothingOwed : a(`summary.${standing}`, balance)]),
     ...(disputed > 0 ? [caveat(a('summary.disputed', { count: disputed }))] : []),
     ...accountNotes({ ...statement, paidSince }, lang),
-    a(`next.${state}`),
+    replacedBy ? a('replacedBy', { no: replacedBy }) : a(`next.${state}`),
   ];
   return [
     { title: a('result'), lines: owed },
@@ -53,7 +58,7 @@ export const statementDocument = (
   const { t, money } = fmt;
   const amountOf = (amount: number | undefined): string =>
     amount === undefined ? '' : money(amount, currency);
-  const rows = accountRows(statement, lang).map(
+  const rows = accountRows({ ...statement, works: loaded.works }, lang).map(
     ({ date, item, about = '', link, amount, balance }): Cell[] => [
       date,
       item,
@@ -112,7 +117,9 @@ export const statementDocument = (
     status: {
       text: a(`state.${loaded.objection ? 'disputed' : state}`),
       tone: tones[state],
-      ...(through < period.to && { note: a('through', { date: through }) }),
+      ...(through < period.to && {
+        note: a(statement.isAdvance ? 'inAdvance' : 'through', { date: through }),
+      }),
     },
     facts: [
       ...parties,

@@ -1,4 +1,4 @@
-import { earlier } from '@perennial/domain/time/dates';
+import { earlier, later } from '@perennial/domain/time/dates';
 import { amountText } from '@perennial/messages/format/money';
 import { label } from '@perennial/messages/labels';
 import type { Locale } from '@perennial/messages/translate';
@@ -43,8 +43,37 @@ export const payeeLines = (payee: Partial<Payee> | undefined, locale: Locale): s
   ];
 };
 
+/** When the last charge of a bill is due. */
+export const lastDueOn = ({ through, lines }: Omit<Statement, 'totals'>): string =>
+  lines.map(({ dueOn = through }) => dueOn).reduce(later, through);
+
+/** What a statement knows beyond an entry of the ledger. */
+type Context = Pick<Statement, 'currency'> & Pick<LoadedStatement, 'works'>;
+
+const overageParts = (line: StatementLine, locale: Locale, { currency, works }: Context): string[] => {
+  const { kind, adjusts, about, amount, use } = line;
+  if ((adjusts?.kind ?? kind) !== 'overage') return [];
+  const t = accountMessages(locale);
+  const { title = about, from, to = from } = works?.[about] ?? {};
+  const days = from === to ? from : t('workDays', { from: from ?? '', to: to ?? '' });
+  const count = (n: number): string => t('units', { unit: use?.unit ?? 'count', n });
+  const basis =
+    use &&
+    t('use', {
+      included: count(use.included),
+      used: count(use.used),
+      billed: count(use.billed),
+      rate: amountText(use.rate, currency, locale),
+    });
+  return [title, days ?? '', basis ?? '', amount < 0 ? t('overageReturned') : ''];
+};
+
 /** What a line or an entry is for. */
-export const itemText = (line: StatementLine & { corrects?: number }, locale: Locale): string => {
+export const itemText = (
+  line: StatementLine & { corrects?: number },
+  locale: Locale,
+  context?: Context,
+): string => {
   const { amount, adjusts, service, state, reference, reversedOn, dueOn, corrects } = line;
   const t = accountMessages(locale);
 
@@ -53,6 +82,7 @@ export const itemText = (line: StatementLine & { corrects?: number }, locale: Lo
     adjusts &&
       t(reversedOn ? 'reverses' : 'adjusts', { kind: t(`kind.${adjusts.kind}`), date: adjusts.date }),
     service && label(locale, 'service', service),
+    ...(context ? overageParts(line, locale, context) : []),
     state === 'nextFee' ? t('nextFee') : state && label(locale, 'creditState', state),
     reference,
     !adjusts && reversedOn && t('reversed', { date: reversedOn }),
@@ -87,17 +117,15 @@ export const accountNotes = (
 };
 
 /** The opening balance, each entry with the balance after it, and the closing balance. */
-export const accountRows = (
-  { period, through, opening, lines, closing, isOpeningUnknown, unknownBefore }: Omit<Statement, 'totals'>,
-  locale: Locale,
-): AccountRow[] => {
+export const accountRows = (statement: Omit<Statement, 'totals'> & Context, locale: Locale): AccountRow[] => {
+  const { period, through, opening, lines, closing, isOpeningUnknown, unknownBefore } = statement;
   const t = accountMessages(locale);
   const partial = unknownBefore ? 'undeducted' : 'earlier';
   let balance = opening;
   const entries = lines.map((line) => {
     const { date, about, link, amount } = line;
     balance += amount;
-    return { date, item: itemText(line, locale), about, link, amount, balance };
+    return { date, item: itemText(line, locale, statement), about, link, amount, balance };
   });
   return [
     {

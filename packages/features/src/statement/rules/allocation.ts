@@ -4,15 +4,21 @@
  */
 import { netted, totalOf } from '@perennial/domain/ledger/rules';
 import type { Posting } from '@perennial/domain/ledger/schema';
+import { dateAt } from '@perennial/domain/time/dates';
 import type { Share } from '../model.ts';
+import type { Payment } from '../records.ts';
 import { type Debt, openDebts } from './ageing.ts';
+import { feePostings, upcomingFees } from './fees.ts';
 import { paymentPosting, postingsOf, type Sources } from './postings.ts';
 import { transferId } from './transfer.ts';
 
 /** One currency on one day. `placed` are the parts of unallocated payments so far, and `fixed` is everything else. */
-type Book = { date: string; fixed: Posting[]; placed: Posting[] };
+type Book = { date: string; currency: string; all: readonly Sources[]; fixed: Posting[]; placed: Posting[] };
 
-const partOf = (payment: Posting, { contract, amount }: Share, date = payment.date): Posting => ({
+/** What nobody has allocated of a payment. */
+type Rest = Posting & { record: Payment };
+
+const partOf = ({ record, ...payment }: Rest, { contract, amount }: Share, date = payment.date): Posting => ({
   ...payment,
   id: date === payment.date ? payment.id : transferId(payment.id),
   contract,
@@ -21,12 +27,23 @@ const partOf = (payment: Posting, { contract, amount }: Share, date = payment.da
   link: `/statements/${contract}#payments`,
 });
 
-const byContract = ({ fixed, placed }: Book): Map<string, Posting[]> =>
-  Map.groupBy([...fixed, ...placed], ({ contract }) => contract);
+const linesOf = ({ fixed, placed }: Book, id: string): Posting[] =>
+  [...fixed, ...placed].filter(({ contract }) => contract === id);
 
-const debtsOf = (book: Book): Debt[] =>
-  [...byContract(book).values()]
-    .flatMap(openDebts)
+const feesIn = ({ currency }: Book, fees: readonly Posting[]): Posting[] =>
+  fees.filter((one) => one.currency === currency);
+
+/** What a contract that has not started charges by its first day. It can be billed, and paid, ahead. */
+const firstBill = (book: Book, { contract, versions }: Sources): Posting[] =>
+  book.date < contract.from ? feesIn(book, feePostings(versions, contract.from, { after: book.date })) : [];
+
+const comingFees = (book: Book, { versions }: Sources): Posting[] =>
+  feesIn(book, upcomingFees(versions, book.date));
+
+/** What was due first comes first. `ahead` adds charges that have not been made yet. */
+const debtsOf = (book: Book, of: readonly Sources[], ahead?: typeof firstBill): Debt[] =>
+  of
+    .flatMap((one) => openDebts([...linesOf(book, one.contract.id), ...(ahead?.(book, one) ?? [])]))
     .sort((a, b) => a.dueOn.localeCompare(b.dueOn) || a.contract.localeCompare(b.contract, 'en'));
 
 const negated = ({ contract, amount }: Share): Share => ({ contract, amount: -amount });
@@ -47,47 +64,82 @@ const fill = (total: number, rooms: readonly Share[]): Share[] => {
   });
 };
 
-const receive = (book: Book, payment: Posting): void => {
-  const shares = fill(-payment.amount, [...debtsOf(book), { contract: payment.contract, amount: Infinity }]);
-  book.placed.push(...shares.map((share) => partOf(payment, share)));
+/** Places a payment or a refund step by step. What no step has room for stays with the contract that holds it. */
+const placeIn = (book: Book, payment: Rest, steps: (() => Share[])[]): void => {
+  let left = Math.abs(payment.amount);
+  for (const rooms of [...steps, () => [{ contract: payment.contract, amount: Infinity }]]) {
+    if (left === 0) return;
+    const shares = fill(left, rooms());
+    left -= totalOf(shares);
+    book.placed.push(...shares.map((one) => partOf(payment, payment.amount < 0 ? one : negated(one))));
+  }
 };
 
-/** A refund returns prepaid money first, and then reopens the contract that was settled last. */
-const refund = (book: Book, payment: Posting): void => {
-  let left = payment.amount;
-  const takeFrom = (rooms: Share[]): void => {
-    const shares = fill(left, rooms);
-    left -= totalOf(shares);
-    book.placed.push(...shares.map((share) => partOf(payment, negated(share))));
-  };
-  takeFrom(inCredit([...book.fixed, ...book.placed]));
-  takeFrom([...inCredit(book.placed.toReversed()), { contract: payment.contract, amount: Infinity }]);
+/** A renewal that is entered, or a debt that is confirmed, after a payment was recorded does not take it away. */
+const receive = (book: Book, payment: Rest): void => {
+  const { date, all } = book;
+  const { isForContract, openedAt } = payment.record;
+  const named = all.filter(({ contract }) => isForContract && contract.id === payment.contract);
+  const counted = all.filter(
+    ({ contract, confirmedAt = Infinity }) => date <= contract.to || confirmedAt < openedAt,
+  );
+  const known = counted.filter(({ contract, enteredAt }) => contract.from <= date || enteredAt <= openedAt);
+  placeIn(book, payment, [
+    () => debtsOf(book, named, firstBill),
+    () => debtsOf(book, counted),
+    () => debtsOf(book, named, comingFees),
+    () => debtsOf(book, known, comingFees),
+    () => debtsOf(book, all),
+  ]);
 };
+
+/** A refund returns prepaid money first, and then reopens its own contract, or the one that was settled last. */
+const refund = (book: Book, payment: Rest): void => {
+  const credits = (): Share[] => inCredit([...book.fixed, ...book.placed]);
+  placeIn(
+    book,
+    payment,
+    payment.record.isForContract
+      ? [() => credits().filter(({ contract }) => contract === payment.contract)]
+      : [credits, () => inCredit(book.placed.toReversed())],
+  );
+};
+
+const confirmedOn = ({ contract, confirmedAt }: Sources): string[] =>
+  confirmedAt === undefined ? [] : [dateAt(contract.timeZone, confirmedAt)];
 
 /** Moves what their contracts do not need of these payments to the debts of others, such as a renewal's first fee. */
-const transferPrepaid = (book: Book, payments: readonly Posting[]): void => {
-  for (const { contract, amount: credit } of inCredit([...book.fixed, ...book.placed])) {
-    const held = book.placed.filter((one) => one.contract === contract);
-    let free = Math.min(credit, -totalOf(held), totalOf(debtsOf(book)));
+const transferPrepaid = (book: Book, payments: readonly Rest[]): void => {
+  const { date, all } = book;
+  const counted = all.filter((one) => date <= one.contract.to || confirmedOn(one).some((on) => on <= date));
+  for (const one of all) {
+    const { id: contract } = one.contract;
+    const held = book.placed.filter((part) => part.contract === contract);
+    const unused = Math.min(-totalOf(linesOf(book, contract)), -totalOf(held));
+    if (unused <= 0) continue;
+    let free = Math.min(unused - totalOf(firstBill(book, one)), totalOf(debtsOf(book, counted)));
     for (const payment of payments.toReversed()) {
       const amount = Math.min(free, -totalOf(held.filter(({ about }) => about === payment.about)));
       if (amount <= 0) continue;
       free -= amount;
-      const shares = [...fill(amount, debtsOf(book)), { contract, amount: -amount }];
-      book.placed.push(...shares.map((share) => partOf(payment, share, book.date)));
+      const shares = [...fill(amount, debtsOf(book, counted)), { contract, amount: -amount }];
+      book.placed.push(...shares.map((share) => partOf(payment, share, date)));
     }
   }
 };
 
-const place = (payments: readonly Posting[], others: readonly Posting[]): Posting[] => {
+const place = (
+  all: readonly Sources[],
+  currency: string,
+  payments: readonly Rest[],
+  others: readonly Posting[],
+): Posting[] => {
   const placed: Posting[] = [];
-  for (const date of [...new Set([...payments, ...others].map((one) => one.date))].sort()) {
+  const dates = [...[...payments, ...others].map(({ date }) => date), ...all.flatMap(confirmedOn)];
+  for (const date of [...new Set(dates)].sort()) {
     // An opening position sums up payments that were made before its day.
-    const book = {
-      date,
-      placed,
-      fixed: others.filter((one) => one.date <= date || one.id.startsWith('opening')),
-    };
+    const fixed = others.filter((one) => one.date <= date || one.id.startsWith('opening'));
+    const book = { date, currency, all, placed, fixed };
     if (placed.length > 0) transferPrepaid(book, payments);
     for (const payment of payments.filter((one) => one.date === date))
       (payment.amount < 0 ? receive : refund)(book, payment);
@@ -103,27 +155,38 @@ const withShares = (all: readonly Sources[], shares: readonly Posting[]): Postin
     ),
   );
 
-/** Each contract's parts of the payments that were recorded for the customer. */
+/** An opening balance already includes its contract's payments up to its day, so they settle nothing else. */
+const allocationOf = ({ opening }: Sources, payment: Payment): Share[] =>
+  payment.isForContract && opening?.balance !== undefined && payment.paidOn <= (opening.moneyOn ?? '')
+    ? [{ contract: payment.contract, amount: payment.amount }]
+    : payment.allocation;
+
+/** Each contract's parts of the customer's payments. */
 export const sharesOf = (all: readonly Sources[]): Posting[] => {
   const payments = all
-    .flatMap(({ payments: own, versions }) =>
-      own.flatMap((one) =>
-        one.allocation && !one.reversedOn
-          ? { whole: paymentPosting(versions, one), shares: one.allocation }
-          : [],
-      ),
+    .flatMap((one) =>
+      one.payments
+        .filter(({ reversedOn }) => !reversedOn)
+        .map((record) => ({
+          whole: { ...paymentPosting(one.versions, record), record },
+          shares: allocationOf(one, record),
+        })),
     )
     .sort(
       ({ whole: a }, { whole: b }) =>
         a.date.localeCompare(b.date) || a.id.length - b.id.length || a.id.localeCompare(b.id),
     );
-  if (payments.length === 0) return [];
   const allocated = payments.flatMap(({ whole, shares }) => shares.map((share) => partOf(whole, share)));
-  const rests = payments.map(({ whole, shares }) => ({ ...whole, amount: whole.amount + totalOf(shares) }));
+  const rests = payments
+    .map(({ whole, shares }) => ({ ...whole, amount: whole.amount + totalOf(shares) }))
+    .filter(({ amount }) => amount !== 0);
   // A single contract gets everything, whatever it owes.
-  const others = all.length > 1 ? withShares(all, allocated) : [];
+  const rivals = all.length > 1 && rests.length > 0 ? all : [];
+  const others = withShares(rivals, allocated);
   const placed = [...Map.groupBy(rests, ({ currency }) => currency)].flatMap(([currency, own]) =>
     place(
+      rivals,
+      currency,
       own,
       others.filter((one) => one.currency === currency),
     ),

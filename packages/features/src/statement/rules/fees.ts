@@ -14,8 +14,11 @@ type Version = { since: string; contract: Contract };
 /** Oldest first. */
 export type Versions = readonly [Version, ...Version[]];
 
-/** The days that are charged together. `year` is set if dated shares of that year pay for them. */
-type Instalment = DateRange & { name: string; year?: DateRange };
+/**
+ * The days that are charged together. `year` is set if dated shares of that year pay for them. The last instalment of a
+ * contract year has the `earlier` ones, because its tax makes up for their rounding.
+ */
+type Instalment = DateRange & { name: string; year?: DateRange; earlier?: DateRange[] };
 type Sum = Pick<Posting, 'kind' | 'currency' | 'amount'>;
 
 const whole = 100_000;
@@ -53,7 +56,11 @@ const instalmentsOf = (term: PeriodTerms, versions: Versions, today: string): In
   // A share may be due before the term starts.
   for (let from = term.from; from <= term.to && from <= later(today, term.from); ) {
     const instalment = instalmentFrom(term, termsOn(versions, from), from);
-    found.push(instalment);
+    const year = periodOn({ ...term, periods: 'contract' }, 'year', from);
+    const isLast = instalment.to >= year.to;
+    found.push(
+      isLast ? { ...instalment, earlier: found.filter((one) => one.from >= year.from) } : instalment,
+    );
     from = addDays(instalment.to, 1);
   }
   return found;
@@ -68,6 +75,16 @@ const shareDue = (known: readonly Version[], year: DateRange, date: string): num
       const due = shares.filter(({ on }) => on <= date && (replacedOn === undefined || on < replacedOn));
       return shares.length === 0 ? whole : due.reduce((sum, { milliPct }) => sum + milliPct, 0);
     }),
+  );
+
+/** The tax on all of these fees together, less what was charged with the earlier ones. */
+const taxAfter = (earlierFees: readonly number[], fee: number, milliPct: number): number =>
+  earlierFees.reduce(
+    (rest, one) => rest - shareOf(one, milliPct),
+    shareOf(
+      earlierFees.reduce((sum, one) => sum + one, fee),
+      milliPct,
+    ),
   );
 
 /** What has been charged for an instalment up to a day, under the versions that are known by then. */
@@ -93,9 +110,10 @@ const chargedBy = (
     const amount = Math.max(0, shareOf(before + fee, share) - before);
     const contract = group[0]?.contract;
     const currency = currencyOf(contract ?? {});
+    const earlierFees = (instalment.earlier ?? []).map((one) => feeOver({ ...term, to }, steps, one));
     return [
       { kind: 'fee', currency, amount },
-      { kind: 'tax', currency, amount: shareOf(amount, contract?.tax?.milliPct ?? 0) },
+      { kind: 'tax', currency, amount: taxAfter(earlierFees, amount, contract?.tax?.milliPct ?? 0) },
     ];
   });
 };

@@ -1,8 +1,10 @@
 /** Payments, corrections, amendments and confirmations in any order, against a model that only counts months. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ageingOf } from './ageing.ts';
-import { appended, differences, postingsOf } from './postings.ts';
+import { customerPostings } from './allocation.ts';
+import { appended, differences } from './postings.ts';
 import { balancesOf } from './view.ts';
 
 const day = (month, date) => new Date(Date.UTC(2026, 1 + month, date)).toISOString().slice(0, 10);
@@ -56,7 +58,7 @@ const play = (first, steps) => {
   const confirmed = [];
   let [month, entries] = [0, []];
   const post = () => {
-    const added = differences(entries, postingsOf({ ...sources, today: day(month, 20) }));
+    const added = differences(entries, customerPostings([{ ...sources, today: day(month, 20) }]));
     entries = appended(entries, added, { knownAt: 0 });
     return added;
   };
@@ -70,7 +72,7 @@ const play = (first, steps) => {
         month = Math.min(22, month + 1 + (pick % 4));
       },
       pay: () => {
-        sources.payments.push({ ...entered, paidOn: date });
+        sources.payments.push({ ...entered, paidOn: date, allocation: [] });
         model.others.set(no, -amount);
       },
       charge: () => {

@@ -12,6 +12,9 @@ export type Sources = {
   contract: Contract;
   today: string;
   versions: Versions;
+  enteredAt: number;
+  /** When the vendor, or the owner by a statement, confirmed the balance of this ended contract. */
+  confirmedAt?: number | undefined;
   opening: Pick<Opening, 'paid' | 'balance' | 'discount' | 'invoiced' | 'moneyOn'> | undefined;
   /** Those that were recorded under this contract. */
   payments: Payment[];
@@ -90,18 +93,15 @@ const openingPostings = ({ contract: { id }, versions, opening }: Sources, other
     : [posting];
 };
 
-/** `shares`: its parts of the payments that belong to the customer. */
-export const postingsOf = (sources: Sources, shares: readonly Posting[] = []): Posting[] => {
-  const { contract, versions, today, payments, items, overage, credits } = sources;
+/** `shares`: its parts of the customer's payments. */
+export const postingsOf = (sources: Sources, shares: readonly Posting[]): Posting[] => {
+  const { contract, versions, today, items, overage, credits } = sources;
   const money = [
     ...feePostings(versions, today, { isPosted: sources.isPosted }),
     ...shares,
     ...[...netted(overage, ({ id, date }) => [id, date]), ...items.flatMap(oneOff)].flatMap((one) =>
       withTax(versions, one),
     ),
-    ...payments
-      .filter(({ reversedOn, allocation }) => !reversedOn && !allocation)
-      .map((one) => paymentPosting(versions, one)),
   ];
   return [
     ...money,

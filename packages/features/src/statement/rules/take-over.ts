@@ -17,6 +17,10 @@ const asSubmitted = ({ contract, text, ledger = [] }: SubmittedStatement): Posti
   }));
 };
 
+/** In that release, a payment belonged to one contract. */
+const ownPayments = ({ versions, payments }: Sources): Posting[] =>
+  payments.filter(({ reversedOn }) => !reversedOn).map((one) => paymentPosting(versions, one));
+
 /** That release applied the newest instalments and currency to the whole term, and dated a reversal on its own day. */
 const asLastShown = (sources: Sources): Posting[] => {
   const { contract, versions, payments } = sources;
@@ -31,7 +35,7 @@ const asLastShown = (sources: Sources): Posting[] => {
     return one.reversedOn ? [paid, { ...paid, date: one.reversedOn, amount: -paid.amount }] : [];
   });
   return [
-    ...postingsOf({ ...sources, versions: [restated(first), ...rest.map(restated)] }),
+    ...postingsOf({ ...sources, versions: [restated(first), ...rest.map(restated)] }, ownPayments(sources)),
     ...reversals,
   ].map((one) => ({ ...one, currency: currencyOf(contract) }));
 };
@@ -52,6 +56,6 @@ export const takeOver = (
   for (const one of submitted.filter(({ ledger: lines }) => lines))
     reach(asSubmitted(one), one.to, { knownAt: one.openedAt, origin: 'earlier-release' });
   reach(asLastShown(sources), sources.today, { knownAt: now, origin: 'earlier-release' });
-  reach(postingsOf(sources), sources.today, { knownAt: now, origin: 'upgrade' });
+  reach(postingsOf(sources, ownPayments(sources)), sources.today, { knownAt: now, origin: 'upgrade' });
   return entries;
 };

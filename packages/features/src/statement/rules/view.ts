@@ -81,6 +81,10 @@ const claimsOf = ({ opening, closing, invoiced, unknownBefore, lines }: Statemen
     ]),
   ]);
 
+/** What a bill that was sent ahead asks for. Paying it does not change that. */
+export const billedIn = ({ lines }: Statement, through: string): number =>
+  totalOf(lines.filter(({ id, date }) => /^(fee|tax)\/\d/.test(id) && date <= through));
+
 /** Whether a submitted statement states an amount, date, reference or dispute that no longer holds. */
 export const isOutdated = (submitted: Statement, current: Statement): boolean =>
   claimsOf(submitted) !== claimsOf(current);

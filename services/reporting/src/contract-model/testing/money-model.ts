@@ -19,27 +19,34 @@ const costOf = (account, { kind, price }) => {
   return account.trainings > 1 ? account.rate : 0;
 };
 
-/** Terms follow each other, so an earlier contract's debts are the older ones. Returns what is left. */
-const settle = (accounts, money) =>
+const instalmentOf = ({ fee, months }) => (fee * months) / 12;
+
+/** Pays each account's debt, and what `ahead` adds to it. Returns what is left. */
+const settle = (accounts, money, ahead = (_account) => 0) =>
   accounts.reduce((left, account) => {
-    const part = Math.max(0, Math.min(left, account.owed));
+    const part = Math.max(0, Math.min(left, account.owed + ahead(account)));
     account.owed -= part;
     account.unallocated += part;
     return left - part;
   }, money);
 
-const pay = (accounts, holder, amount) => {
-  const rest = settle(accounts, amount);
-  holder.owed -= rest;
-  holder.unallocated += rest;
+/** Nobody confirms the debt of an ended contract here, so it comes after the instalments that lie ahead. */
+const pay = (accounts, holder, amount, on) => {
+  const open = accounts.filter(({ to }) => on <= to);
+  const coming = (account) => account.days.filter((day) => day > on).length * instalmentOf(account);
+  const rest = settle(accounts, settle(open, settle(open, amount), coming));
+  settle([holder], rest, () => Infinity);
 };
 
-const movePrepaid = (accounts) => {
+/** A contract that has not begun keeps its first instalment. */
+const movePrepaid = (accounts, on) => {
+  const open = accounts.filter(({ to }) => on <= to);
   for (const account of accounts) {
-    const spare = Math.max(0, Math.min(-account.owed, account.unallocated));
-    account.owed += spare;
-    account.unallocated -= spare;
-    pay(accounts, account, spare);
+    const kept = on < account.from ? instalmentOf(account) : 0;
+    const spare = Math.max(0, Math.min(-account.owed, account.unallocated) - kept);
+    const moved = spare - settle(open, spare);
+    account.owed += moved;
+    account.unallocated -= moved;
   }
 };
 
@@ -60,11 +67,11 @@ export const balancesOn = ({ contracts, events }, through) => {
       allocation = [],
       ...event
     } = events.find((one) => one.on === on && !one.isReversed) ?? {};
-    if (current.days.includes(on)) current.owed += (current.fee * current.months) / 12;
+    if (current.days.includes(on)) current.owed += instalmentOf(current);
     if (kind && kind !== 'payment') current.owed += costOf(current, { kind, ...event });
     for (const share of allocation) accounts.find(({ id }) => id === share.contract).owed -= share.amount;
-    movePrepaid(accounts);
-    pay(accounts, current, amount - sum(allocation.map((share) => share.amount)));
+    movePrepaid(accounts, on);
+    pay(accounts, current, amount - sum(allocation.map((share) => share.amount)), on);
   }
   return accounts.map(({ owed }) => owed);
 };

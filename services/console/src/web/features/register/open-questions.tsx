@@ -11,6 +11,7 @@ export type Question = { code: string; path: string; message: string };
 const ofCells = [
   { code: 'shortfall', option: 'difference', answers: ['discount', 'paid', 'unpaid'] },
   { code: 'excess', option: 'difference', answers: ['paid', 'unpaid'] },
+  { code: 'smallFee', option: 'smallFee', answers: ['yuan'] },
   { code: 'sameCustomer', option: 'sameCustomer', answers: ['yes', 'no'] },
 ] as const;
 

@@ -3,7 +3,8 @@
 import { Badge, Button, Group, Select, Stack, Text } from '@mantine/core';
 import { periodText } from '@perennial/compose/period';
 import { periodDates } from '@perennial/domain/attainment/period';
-import { later } from '@perennial/domain/time/dates';
+import { periodOn } from '@perennial/domain/contract/periods';
+import { addDays, later } from '@perennial/domain/time/dates';
 import { accountMessages } from '@perennial/features/statement/messages';
 import { todayIn } from '@perennial/messages/format/time';
 import { useQuery } from '@tanstack/react-query';
@@ -42,10 +43,12 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
   const today = todayIn(contract.timeZone);
   // Payments go on after the term has ended.
   const periods = reportPeriods({ ...contract, to: later(contract.to, today) }, today);
-  const labelOf = (name: string): string =>
-    periodDates(name).to > today
-      ? a('upToToday', { period: periodText(name, locale) })
-      : periodText(name, locale);
+  const yearOn = (day: string) => periodOn({ ...contract, periods: 'contract' }, 'year', day);
+  const nextYear = yearOn(addDays(yearOn(today).to, 1));
+  const labelOf = (name: string): string => {
+    const [{ from, to }, text] = [periodDates(name), periodText(name, locale)];
+    return to > today ? a(from > today ? 'billFor' : 'upToToday', { period: text }) : text;
+  };
   const actions = (
     <>
       {Object.entries(formats).map(([format, name]) => (
@@ -89,7 +92,7 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
           allowDeselect={false}
           aria-label={a('period')}
           value={period.name}
-          data={[...new Set([...periods, period.name])].map((value) => ({
+          data={[...new Set([...periods, nextYear.name, period.name])].map((value) => ({
             value,
             label: labelOf(value),
           }))}
@@ -125,7 +128,9 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
         ]}
       />
       {/* An auditor may not read other periods' payments. */}
-      {roles.includes('auditor') ? null : <Payments customer={contract.customer} />}
+      {roles.includes('auditor') ? null : (
+        <Payments customer={contract.customer} billed={loaded.isAdvance ? id : undefined} />
+      )}
       <Items id={id} currency={currency} taxMilliPct={contract.tax?.milliPct} />
     </Stack>
   );

@@ -41,7 +41,14 @@ const useShares = (account: CustomerAccount | undefined, payment?: CustomerPayme
   };
 };
 
-export const RecordPayment = ({ customer: id }: { customer: string }) => {
+/** `billed`: the contract whose bill was sent ahead, and which the payment settles first. */
+export const RecordPayment = ({
+  customer: id,
+  billed,
+}: {
+  customer: string;
+  billed?: string | undefined;
+}) => {
   const [a, money, nameOf, { data: account }] = [
     useMessages(accountMessages),
     useMoney(),
@@ -60,7 +67,7 @@ export const RecordPayment = ({ customer: id }: { customer: string }) => {
       start="payment"
       intro={
         <>
-          <Text size="sm">{a('recordLead')}</Text>
+          <Text size="sm">{a(billed ? 'recordBillLead' : 'recordLead')}</Text>
           <Facts
             rows={[
               [a('customer'), nameOf('customers', id)],
@@ -105,6 +112,7 @@ export const RecordPayment = ({ customer: id }: { customer: string }) => {
             amount: toMinor(values.amount, currency),
             paidOn: values.paidOn ?? '',
             currency,
+            contract: billed,
             allocation: values.byHand ? shares.allocationOf(values, currency) : [],
           };
         },

@@ -12,7 +12,7 @@ import { useAccount } from './balances.tsx';
 import { Reversal } from './entered.tsx';
 import { Allocate, RecordPayment } from './payment-forms.tsx';
 
-export const Payments = ({ customer: id }: { customer: string }) => {
+export const Payments = ({ customer: id, billed }: { customer: string; billed?: string | undefined }) => {
   const [t, a, money, nameOf] = [useT(), useMessages(accountMessages), useMoney(), useNameOf()];
   const [params, { can }, { data: account }] = [{ id }, useMe(), useAccount(id)];
   const query = useQuery({
@@ -22,7 +22,7 @@ export const Payments = ({ customer: id }: { customer: string }) => {
   });
   return (
     <div id="payments">
-      <Section title={a('payments')} actions={<RecordPayment customer={id} />}>
+      <Section title={a('payments')} actions={<RecordPayment customer={id} billed={billed} />}>
         <DataTable
           query={query}
           keyOf={({ no }) => no}

@@ -14,11 +14,11 @@ type Props = { loaded: Answers['reports']['statement'] };
 export const SubmitStatement = ({ loaded, onSent }: Props & { onSent: (hasNoSigner: boolean) => void }) => {
   const [a, money, locale] = [useMessages(accountMessages), useMoney(), useLocale()];
   const { contract: id, period, through, currency, closing, paidSince, state, recipients, latest } = loaded;
-  const isRunning = through < period.to;
+  const isRunning = through < period.to && !loaded.isAdvance;
   const isConfirmed =
     state === 'confirmed' || (isRunning && latest?.state === 'confirmed' && latest.period.to === through);
   if (isConfirmed || state === 'pending' || through < period.from) return null;
-  const days = `${period.from}..${through}`;
+  const days = isRunning ? `${period.from}..${through}` : period.name;
   const facts = [
     a('labelled', { label: a('period'), text: periodText(days, locale) }),
     a('labelled', {
@@ -33,14 +33,14 @@ export const SubmitStatement = ({ loaded, onSent }: Props & { onSent: (hasNoSign
   return (
     <DialogButton
       variant="filled"
-      label={a(isRunning ? 'submitToday' : 'submit')}
+      label={loaded.isAdvance ? a('sendBill') : a(isRunning ? 'submitToday' : 'submit')}
       submit={a('submit')}
       intro={
         <span translate="no" style={{ whiteSpace: 'pre-line' }}>
           {facts.filter(Boolean).join('\n')}
         </span>
       }
-      form={{ fields: [], bodyOf: () => ({ period: isRunning ? days : period.name, currency }) }}
+      form={{ fields: [], bodyOf: () => ({ period: days, currency }) }}
       send={async (body) => {
         const { hasNoSigner = false } = await api.post('/v1/contracts/{id}/statement', {
           params: { id },
