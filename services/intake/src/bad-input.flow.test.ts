@@ -218,7 +218,7 @@ describe('registers, contracts and keys', () => {
     [{ customer: 'nobody' }, '/customer'],
     [{ discount: 1 }, '/discount'],
   ])('contract %j names %s', async (over, path) =>
-    refused('lead', ['PUT', '/v1/contracts'], await contract(over), 422, 'request.invalid', [path]),
+    refused('lead', ['POST', '/v1/contracts'], await contract(over), 422, 'request.invalid', [path]),
   );
 
   const key = { name: 'n', role: 'agent', expiresAt: '2026-06-01T00:00:00+08:00' };

@@ -244,13 +244,6 @@ const table: Row[] = [
   { route: 'GET /v1/contracts', path: () => '/v1/contracts', bohai: [200], other: [200] },
   { route: 'GET /v1/contracts/:id', path: () => '/v1/contracts/acme-secret', bohai: [404], other: [404] },
   {
-    route: 'PUT /v1/contracts',
-    path: () => '/v1/contracts',
-    call: { body: { id: 'acme-2026' } },
-    bohai: [403],
-    other: [422],
-  },
-  {
     route: 'POST /v1/contracts',
     path: () => '/v1/contracts',
     call: { body: { id: 'acme-2026' } },

@@ -156,6 +156,6 @@ export const continuingText = (
   locale: Locale,
   titles: Titles = {},
 ): string | false => {
-  const open = (workDone?.items ?? []).filter(({ isOpen }) => isOpen);
+  const open = (workDone?.items ?? []).filter(({ isOpen, isClosedSince }) => isOpen && !isClosedSince);
   return open.length > 0 && highlightMessages(locale)('continuing', named(open, open.length, titles, locale));
 };

@@ -1,6 +1,8 @@
 /** The records behind each figure. The dictionary gives the formulas in words; this is where they are in code. */
+
 import type { MetricId } from '../metrics/rules.ts';
 import { isSatisfied } from '../ticket/satisfaction.ts';
+import type { WorkTicket } from '../work-done/rules.ts';
 import { isTold } from './is-told.ts';
 import type {
   ChangeFact,
@@ -39,11 +41,35 @@ const openedAt = ({ openedAt: at }: TicketFact): number => at;
 
 const newAt = (ticket: TicketFact): number | undefined => (ticket.imported ? undefined : ticket.openedAt);
 
-export const isFault = ({ type }: TicketFact): boolean => type === 'incident' || type === 'alert';
+/** Adds the tickets without measured times that `atOf` places in the period, unless they have a row already. */
+const withUntimed =
+  (
+    timed: RowsOf,
+    atOf: (ticket: WorkTicket, facts: QuarterFacts) => number | undefined,
+    more: (ticket: WorkTicket) => Partial<EvidenceRow> = () => ({}),
+  ): RowsOf =>
+  (facts) => {
+    const own = timed(facts);
+    const known = new Set(own.map(({ id }) => id));
+    const others = (facts.untimed ?? []).flatMap((ticket) => {
+      const { no: id, module, level } = ticket;
+      const at = atOf(ticket, facts);
+      return isTold(facts, at) && !known.has(id) ? [{ id, module, level, at, ...more(ticket) }] : [];
+    });
+    return [...own, ...others];
+  };
 
-const faults = tickets(
-  (ticket) => (isFault(ticket) ? newAt(ticket) : undefined),
-  (ticket) => ({ class: ticket.class ?? 'unclassified' }),
+export const isFault = ({ type }: Pick<TicketFact, 'type'>): boolean =>
+  type === 'incident' || type === 'alert';
+
+const classOf = (ticket: Pick<TicketFact, 'class'>): Partial<EvidenceRow> => ({
+  class: ticket.class ?? 'unclassified',
+});
+
+const faults = withUntimed(
+  tickets((ticket) => (isFault(ticket) ? newAt(ticket) : undefined), classOf),
+  (ticket) => (isFault(ticket) ? ticket.openedAt : undefined),
+  classOf,
 );
 
 const backlog: RowsOf = ({ tickets: all, until }) =>
@@ -52,6 +78,16 @@ const backlog: RowsOf = ({ tickets: all, until }) =>
     .map((ticket) => ofTicket(ticket, { at: ticket.openedAt, amount: until - ticket.openedAt }));
 
 const resolved = tickets(resolvedAt, (ticket, at) => ({ amount: at - ticket.openedAt - ticket.waitedMs }));
+
+const allResolved = withUntimed(
+  tickets(resolvedAt, (ticket) => (isAnswered(ticket) ? { answered: true } : {})),
+  (ticket) => ticket.resolvedAt,
+);
+
+const allBacklog = withUntimed(
+  (facts) => backlog(facts).map(({ amount: _, ...row }) => row),
+  (ticket, { until }) => ((ticket.resolvedAt ?? until) >= until ? ticket.openedAt : undefined),
+);
 
 /** A promise to the customer that was kept or broken. */
 export const isDecided = ({ kind, outcome }: PromiseFact): boolean => kind === 'sla' && outcome !== 'running';
@@ -75,9 +111,12 @@ const scoresOf = ({ ratings, tickets: all }: QuarterFacts): Score[] =>
 const drawn = tickets(openedAt, ({ drawn: of }) => (of ? { service: of.service, ...worthOf(of) } : {}));
 
 const rows: Record<MetricId, RowsOf> = {
-  'tickets-opened': tickets(newAt, ({ channel }) => (channel ? { channel } : {})),
-  'tickets-resolved': tickets(resolvedAt, (ticket) => (isAnswered(ticket) ? { answered: true } : {})),
-  'backlog': (facts) => backlog(facts).map(({ amount: _, ...row }) => row),
+  'tickets-opened': withUntimed(
+    tickets(newAt, ({ channel }) => (channel ? { channel } : {})),
+    (ticket) => ticket.openedAt,
+  ),
+  'tickets-resolved': allResolved,
+  'backlog': allBacklog,
   'backlog-age': backlog,
   'sla-attainment': ({ promises }) =>
     promises.filter(isDecided).map(({ ticket: id, module, level, clock, dueAt, outcome }) => ({
@@ -94,8 +133,8 @@ const rows: Record<MetricId, RowsOf> = {
   ),
   'resolution-time': resolved,
   'handling-efficiency': (facts) =>
-    [resolved, backlog].flatMap((of) =>
-      of(facts).map(({ amount: _, ...row }) => ({ ...row, counts: of === resolved })),
+    [allResolved, allBacklog].flatMap((of) =>
+      of(facts).map(({ answered: _, ...row }) => ({ ...row, counts: of === allResolved })),
     ),
   'first-contact-resolution': tickets(resolvedAt, ({ asked, solutions }) => ({
     counts: asked === 0 && solutions.length === 1,

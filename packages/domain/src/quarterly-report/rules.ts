@@ -18,7 +18,7 @@ import type { Unmeasured } from '../opening/rules.ts';
 import type { Mark, Oversight, Review } from '../oversight/rules.ts';
 import type { ClockKind } from '../sla/policy/rules.ts';
 import type { FaultClass, Level, TicketChannel, TicketType } from '../ticket/rules.ts';
-import type { WorkDone } from '../work-done/rules.ts';
+import type { WorkDone, WorkTicket } from '../work-done/rules.ts';
 import type { Prevention } from './prevention/rules.ts';
 
 /** Instants are epoch ms, spans ms. */
@@ -117,6 +117,8 @@ export type QuarterFacts = {
   unmeasured?: Unmeasured | undefined;
   /** Absent from the reports of earlier releases. */
   workDone?: WorkDone | undefined;
+  /** The imported and uncovered tickets. They are counted like `tickets`, but have no measured times. */
+  untimed?: WorkTicket[] | undefined;
   v: 1;
   contract: Pick<Contract, 'id' | 'version' | 'customer' | 'timeZone' | 'unentered'> & {
     title?: string;

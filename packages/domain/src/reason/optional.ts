@@ -11,7 +11,6 @@ export const ownRecordRoutes: ReadonlySet<string> = new Set([
   'PUT /v1/vendor/logo',
   'DELETE /v1/vendor/logo',
   'POST /v1/contracts',
-  'PUT /v1/contracts',
   'PUT /v1/contracts/:id/opening',
   'POST /v1/contracts/:id/papers/remove',
   'POST /v1/contracts/:id/payments/reverse',

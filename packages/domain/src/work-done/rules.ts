@@ -1,11 +1,13 @@
 /** The work that a report leads with, whether it was measured, imported or entered. Instants are epoch ms. */
 import type { Words } from '../metrics/rules.ts';
-import type { Level, TicketType } from '../ticket/rules.ts';
+import type { FaultClass, Level, TicketType } from '../ticket/rules.ts';
 
 export type WorkTicket = {
   no: string;
   type: TicketType;
   level: Level;
+  module?: string;
+  class?: FaultClass;
   /** For an imported ticket, the time in the old system. */
   openedAt: number;
   resolvedAt?: number | undefined;
@@ -23,7 +25,8 @@ export type WorkItem = {
   /** When it was finished, or else reported. */
   at: number;
   origin?: 'imported' | 'entered';
-  isOpen?: true;
+  isOpen?: true /** It was open at the end of the period, and closed before it was imported. */;
+  isClosedSince?: true;
   /** A P1 incident. */
   isSevere?: true;
 } & ({ ticket: string; formerNo?: string } | { title: Words });

@@ -28,6 +28,7 @@ export const summarizeWork = (
     ticket: ticket.no,
     ...(ticket.formerNo && { formerNo: ticket.formerNo }),
     ...(within(ticket.resolvedAt) ? { at: ticket.resolvedAt } : { at: ticket.openedAt, isOpen: true }),
+    ...(ticket.isHistory && !within(ticket.resolvedAt) && { isClosedSince: true }),
     ...(ticket.isImported && { origin: 'imported' }),
     ...(isSevere(ticket) && { isSevere: true }),
   });

@@ -101,6 +101,16 @@ test('a long list states its age, shows a new customer at once, and is refreshed
   for (const id of ['acme', 'bohai']) expect(await healthOf(id)).toEqual(items.find((one) => one.id === id));
 });
 
+test('the list counts what is late now', async () => {
+  const late = async () => (await healthOf('acme')).signals.late.value;
+  const before = await late();
+  await storedTicket(t, 'P1');
+  t.clock.now += 3 * day;
+  expect(await late()).toBeGreaterThan(before);
+  const { items } = (await t.get('pam', 'customers')).json;
+  expect(items.find(({ id }) => id === 'acme').signals.late.value).toBe(await late());
+});
+
 test('a ticket whose site is only a default is listed without one', async () => {
   const { no, write } = await storedTicket(t, 'P3');
   await write({ sources: { site: 'unknown' } });

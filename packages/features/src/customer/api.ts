@@ -9,6 +9,7 @@ import { entrySchema } from '../lookup/model.ts';
 import { peopleRoutes } from './api/people.ts';
 import { measureHealth } from './queries/health.ts';
 import { healthCache } from './queries/health-cache.ts';
+import { withLateWork } from './queries/late.ts';
 import { overviewOf } from './queries/overview.ts';
 import { grades } from './rules.ts';
 
@@ -24,6 +25,9 @@ const healthSchema = model('CustomerHealth', {
     sla: signal.describe('Percent met, of `count` targets'),
     availability: signal.describe('Percent at the worst production site; absent unless all were measured'),
     obligations: signal.describe('Overdue obligations'),
+    late: signal.describe(
+      'Open work of any kind that is overdue now: tickets, customizations, obligations and more',
+    ),
     satisfaction: signal
       .extend({ satisfiedPct: z.number().optional().describe('Percent of the scores that are 4 or 5') })
       .describe('Mean of `count` scores from 1 to 5, which customers gave on tickets and in surveys'),
@@ -86,7 +90,9 @@ export const routes: Routes = (app, deps) => {
     response: list(healthSchema).extend({ total: z.number(), asOf: instant }),
     handle: async (c, { readQuery, respond }) => {
       const query = readQuery();
-      const { asOf, items } = await healthOf(c.var.scope);
+      const { scope } = c.var;
+      const { asOf, items: measured } = await healthOf(scope);
+      const items = await withLateWork({ store, scope, locale: localeOf(c), now: now() }, measured);
       const text = query.q.toLowerCase();
       const found = items.filter(
         (one) =>
@@ -105,10 +111,13 @@ export const routes: Routes = (app, deps) => {
     handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const [customer, asOf] = [c.req.param('id'), now()];
+      const reading = { store, scope, locale: localeOf(c), now: asOf };
       const [overview, [health]] = await Promise.all([
-        overviewOf({ store, scope, locale: localeOf(c), now: asOf }, customer, readQuery().site),
+        overviewOf(reading, customer, readQuery().site),
         // Not from the list's cache, so that the page agrees with a report that is made beside it.
-        measureHealth(store, { ...vendorOf(scope), customer }, asOf),
+        measureHealth(store, { ...vendorOf(scope), customer }, asOf).then((own) =>
+          withLateWork(reading, own, customer),
+        ),
       ]);
       return respond({ ...overview, asOf, health });
     },

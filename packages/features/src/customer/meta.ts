@@ -2,6 +2,6 @@ import { authors } from '@perennial/domain/access/rules';
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
-  uses: ['lookup', 'monitor', 'renewal', 'survey'],
+  uses: ['inbox', 'lookup', 'monitor', 'renewal', 'survey'],
   permissions: { 'customer.read': authors },
 });

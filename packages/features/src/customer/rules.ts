@@ -4,12 +4,19 @@
 export const grades = ['risk', 'watch', 'unknown', 'good'] as const;
 export type Grade = (typeof grades)[number];
 
-export const signalNames = ['sla', 'availability', 'obligations', 'satisfaction', 'renewal'] as const;
+export const signalNames = ['sla', 'availability', 'late', 'satisfaction', 'renewal'] as const;
 export type SignalName = (typeof signalNames)[number];
 
 /** `count` is what the value rests on: SLA targets, measured sites or customers' scores. */
 export type Signal = { grade: Grade; value?: number | undefined; count?: number | undefined };
-export type Signals = Record<SignalName, Signal> & { satisfaction: { satisfiedPct?: number | undefined } };
+
+/** Overdue `obligations` are part of what is `late`. */
+export type Signals = Record<SignalName | 'obligations', Signal> & {
+  satisfaction: { satisfiedPct?: number | undefined };
+};
+
+export const byGrade = (a: { grade: Grade }, b: { grade: Grade }): number =>
+  grades.indexOf(a.grade) - grades.indexOf(b.grade);
 
 export const windowDays = { sla: 90, availability: 30, satisfaction: 365 } as const;
 
@@ -38,8 +45,8 @@ export const availabilitySignal = (
   return { grade: isWhole && sites.every(({ met }) => met) ? 'good' : 'unknown', value, count };
 };
 
-/** `overdue` is undefined without an open contract year. */
-export const obligationSignal = (overdue: number | undefined): Signal => {
+/** For obligations, `overdue` is undefined without an open contract year. */
+export const lateSignal = (overdue: number | undefined): Signal => {
   if (overdue === undefined) return { grade: 'unknown' };
   if (overdue === 0) return { grade: 'good', value: 0 };
   return { grade: overdue < 3 ? 'watch' : 'risk', value: overdue };
@@ -60,7 +67,7 @@ export const renewalSignal = (days: number | undefined): Signal => ({
 /** The worst signal. A customer whose service was not measured at all is unknown, not healthy. */
 export const gradeOf = (signals: Signals): Grade => {
   const worst = (['risk', 'watch'] as const).find((grade) =>
-    signalNames.some((name) => signals[name].grade === grade),
+    Object.values(signals).some((signal) => signal.grade === grade),
   );
   const isMeasured = [signals.sla, signals.availability, signals.satisfaction].some(
     ({ grade }) => grade === 'good',

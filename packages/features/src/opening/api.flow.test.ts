@@ -93,10 +93,11 @@ test('a quarter without records lists the imported incidents, claims nothing, an
 
   const { report, hash } = await store.quarterlyReports.read(scope, key);
   expect(report.unmeasured.imported.map(({ no }) => no)).toEqual(nos);
-  expect(report.figures[0]).toMatchObject({ metric: 'tickets-opened', value: null });
+  expect(report.figures[0]).toMatchObject({ metric: 'tickets-opened', value: nos.length });
   for (const shown of [quarterlyDocument(report, { hash }, 'en'), quarterSummary(report)]) {
     expect(JSON.stringify(shown)).toContain('since 2026-12-30, so the SLA of earlier work was not measured');
-    expect(JSON.stringify(shown)).not.toMatch(claims);
+    // The shares of the fault chart are no claim.
+    expect(JSON.stringify(shown).replaceAll(/"values":\[.*?\]/g, '')).not.toMatch(claims);
   }
   const ofEarlierRelease = quarterlyFigures({ ...report, unmeasured: undefined });
   expect(differencesOf(ofEarlierRelease, quarterlyFigures(report))).toEqual([
@@ -318,7 +319,7 @@ test('the day, the coverage, the credits and the fee agree with a model that wal
   );
 }, 600_000);
 
-test('an imported open ticket is backlog but not new, and counts nowhere once its import is withdrawn', async () => {
+test('an imported open ticket is new and backlog, and counts nowhere once its import is withdrawn', async () => {
   await enter('cove');
   await withdrawnImport(t, 'cove');
   const due = await store.reports.dueCounts(scope, { bounds: [0, t.deps.now()], now: t.deps.now() });
@@ -327,7 +328,7 @@ test('an imported open ticket is backlog but not new, and counts nowhere once it
   t.goTo('2027-01-05');
   const { report, facts } = await store.quarterlyReports.read(scope, { contract: 'cove', period: '2026-Q4' });
   const evidence = Object.fromEntries(report.figures.map((one) => [one.metric, one.evidence]));
-  expect(evidence).toMatchObject({ 'tickets-opened': [], 'backlog': [no] });
+  expect(evidence).toMatchObject({ 'tickets-opened': [no], 'backlog': [no] });
   expect(facts.tickets).toMatchObject([{ no }]);
   const clocks = await store.reports.clockFigures(scope, { ...facts.period, customer: 'cove' });
   expect(new Set([...clocks, ...facts.promises].map(({ ticket }) => ticket))).toEqual(new Set([no]));

@@ -10,7 +10,6 @@ import { endDrill } from '../drill/actions/end.ts';
 import { chargeFor } from '../statement/actions/price.ts';
 import { february, openFebruary } from '../testing/february.ts';
 import { chooseSettings } from '../testing/settings.ts';
-import { stepJobs } from '../testing/step-jobs.ts';
 import { withDocumentLink } from './link/url.ts';
 
 const [master, consoleUrl] = [Buffer.alloc(32, 7), 'http://localhost'];
@@ -126,7 +125,7 @@ test('imported tickets are the work done, and nothing unmeasured or unsold is co
     'owen@example.com',
   ]);
   for (const mail of quarter.mails)
-    expect(await pageOf(mail)).toMatch(/继续跟进：年结前数据检查.*GD2026-11-0 · 历史工单/s);
+    expect(await pageOf(mail)).toMatch(/期末尚未解决：年结前数据检查.*GD2026-11-0 · 历史工单/s);
   expect(quarter.forms[1]).not.toMatch(/Hello|[\da-f]{64}/);
   const signed = await t.store.quarterlyReports.read(t.scope, { contract: 'feb', period: '2026-Q4' });
   expect(signed.text).not.toContain(history[0]);
@@ -252,14 +251,11 @@ test('a review has the imported tickets and priced work, and its one offer leads
   expect(page).not.toContain('张历史工单');
   expect(request).toMatch(/全年运行平稳.*¥126,000.00/);
   expect(letter).not.toContain('请告知我司');
-  expect((await t.get('contracts/feb/renewal')).reviewOffer).toMatchObject({ no, fees: [12_600_000] });
+  const { choice } = await t.get(`annual-reviews/${no}`);
   await charge('CU-3', { openedAt: t.deps.now() - 3_600_000 });
   expect((await t.get('contracts/feb/signed-reports')).items).toMatchObject([{ differences: [] }]);
 
-  const follow = () => stepJobs('annual-review', t.deps, (job) => followAnnualReview(t.deps, job));
-  await follow();
-  await t.sign((await t.get(`annual-reviews/${no}`)).choice.approval);
-  await follow();
+  await t.renewed(choice.renewal);
   const { next, reviewOffer } = await t.get('contracts/feb/renewal');
   expect(reviewOffer).toBeUndefined();
   expect((await t.store.contracts.get(t.scope, next)).annualFee.amount).toBe(12_600_000);

@@ -100,6 +100,9 @@ export const consoleVariants = {
     'Which services do the contracts include? Until that is entered, none is shown as agreed or free, and tickets work as usual.',
   'workbook.asOf':
     'As of which day do the sums hold? Without an answer it is {date}. Statements that end before that day have no balance.',
+  'entitlement.whichRequest': 'Which of the customer’s open requests ordered this work: {requests}?',
+  'workbook.smallFee':
+    'The fee is only {fee}. If it is in 万, add (万元) to the heading, and choose the file again.',
   'workbook.sameCustomer': 'Is "{name}" the same customer as "{other}"?',
   'workbook.excess':
     '{customer}: paid {paid} and unpaid {unpaid} are {gap} more than the fee of {fee}. Which is right? A debt of an earlier year needs that contract’s row.',

@@ -5,7 +5,7 @@ import { isEntered } from '@perennial/domain/contract/entered';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import { arrows, trendOf } from '@perennial/domain/metrics/trend';
-import { informativeFigures, isInformative } from '@perennial/domain/quarterly-report/measured';
+import { informativeFigures } from '@perennial/domain/quarterly-report/measured';
 import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { highlightMessages } from '@perennial/messages/highlights';
 import type { Block, Cell, Section } from '../page/model.ts';
@@ -110,7 +110,7 @@ export const dictionarySection = ({ figures }: QuarterlyReport, fmt: Formatter):
               { title: fmt.t('source') },
             ],
             rows: metricIds
-              .filter((id) => figures.every((one) => one.metric !== id || isInformative(one)))
+              .filter((id) => figures.every((one) => one.metric !== id || informativeFigures(figures).includes(one)))
               .map((id) => {
                 const { name, definition, formula, source } = metrics[id];
                 return [name, definition, formula, source].map(fmt.localized);

@@ -123,6 +123,8 @@ export const unmeasuredTickets = async (of: OfContract, period: Period): Promise
     no: '$record.no',
     type: '$record.type',
     level: 1,
+    module: reportedModule,
+    class: '$record.class',
     openedAt: { $ifNull: ['$record.imported.openedAt', '$openedAt'] },
     resolvedAt: { $ifNull: ['$record.milestones.resolvedAt', '$record.milestones.closedAt'] },
     formerNo: '$record.imported.id',

@@ -7,7 +7,6 @@ import { concessionFacts } from '@perennial/domain/concession/in-period';
 import { headOf } from '@perennial/domain/contract/head';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { reportedState } from '@perennial/domain/credit/dispute';
-import { feeOver } from '@perennial/domain/fee/earned';
 import type { Evidence } from '@perennial/domain/obligation/rules';
 import { isTold } from '@perennial/domain/quarterly-report/is-told';
 import type { Prevention } from '@perennial/domain/quarterly-report/prevention/rules';
@@ -33,7 +32,7 @@ import { summarizeWork } from '@perennial/domain/work-done/summarize';
 import { approvalKey } from '../approval/row.ts';
 import { concessionRepository } from '../concession/repository.ts';
 import { bookingSpan } from '../contract/effective.ts';
-import { feeStepsOf, historyOf } from '../contract/history.ts';
+import { feeFor, historyOf } from '../contract/history.ts';
 import type { StoreContext } from '../core/context.ts';
 import { positionAt } from '../core/reach.ts';
 import { readAhead } from '../core/read-ahead.ts';
@@ -183,7 +182,7 @@ const pricesOf = async (
         : [],
   );
   if (!contract.annualFee) return { work };
-  return { work, fee: feeOver(term, feeStepsOf(history), periodDates(period.name)) };
+  return { work, fee: feeFor(history, periodDates(period.name)) };
 };
 
 /**
@@ -297,8 +296,11 @@ export const quarterFacts =
     const span = { from: period.from, to: until };
     const unmeasured = await openingRepository(context).unmeasured(scope, contract, span);
     const handled = await workTickets({ rows: context.rows, tenant: scope.tenant, contract }, tickets, span);
+    const timed = new Set(tickets.flatMap(({ no, imported }) => (imported ? [] : no)));
+    const untimed = handled.filter(({ no }) => !timed.has(no));
     return {
       v: 1,
+      ...(untimed.length > 0 && { untimed }),
       ...(unmeasured && { unmeasured }),
       workDone: summarizeWork(handled, await deps.deliveredWork(scope, contract, span), span),
       contract: termsOf(contract),
@@ -331,6 +333,7 @@ export const quarterFacts =
       names: await namesOf(deps.registers, vendorOf(scope), contract.customer, [
         ...tickets,
         ...(unmeasured?.imported ?? []),
+        ...untimed.flatMap(({ module }) => (module === undefined ? [] : { module })),
       ]),
     };
   };

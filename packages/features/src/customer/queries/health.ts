@@ -13,10 +13,10 @@ import type { Store } from '../../store.ts';
 import { meanOf } from '../../survey/rules/summary.ts';
 import {
   availabilitySignal,
+  byGrade,
   type Grade,
   gradeOf,
-  grades,
-  obligationSignal,
+  lateSignal,
   renewalSignal,
   type Signals,
   satisfactionSignal,
@@ -69,6 +69,7 @@ export const measureHealth = async (store: Store, scope: Scope, now: number): Pr
     const targets = targetsOf(id);
     const overdue = yearsOf(id).map(({ summary }) => summary.overdue);
     const scores = ratingsOf(id).map(({ value }) => value);
+    const obligations = lateSignal(overdue.length === 0 ? undefined : sum(overdue));
     const signals = {
       sla: slaSignal(
         sum(targets.map(({ isMet, count }) => (isMet ? count : 0))),
@@ -76,7 +77,8 @@ export const measureHealth = async (store: Store, scope: Scope, now: number): Pr
         !gap || isConclusive(gap),
       ),
       availability: availabilitySignal(productionOf(id).map((site) => availability.get(site.id) ?? {})),
-      obligations: obligationSignal(overdue.length === 0 ? undefined : sum(overdue)),
+      obligations,
+      late: obligations,
       satisfaction: {
         ...satisfactionSignal(meanOf(scores) ?? undefined, scores.length),
         satisfiedPct: percentOf(scores.filter(isSatisfied).length, scores.length) ?? undefined,
@@ -87,5 +89,5 @@ export const measureHealth = async (store: Store, scope: Scope, now: number): Pr
     return { id, name, grade: gradeOf(signals), signals };
   });
   const { compare } = new Intl.Collator('zh-CN');
-  return all.sort((a, b) => grades.indexOf(a.grade) - grades.indexOf(b.grade) || compare(a.name, b.name));
+  return all.sort((a, b) => byGrade(a, b) || compare(a.name, b.name));
 };

@@ -2,6 +2,8 @@
 
 import { periodText } from '@perennial/compose/period';
 import { may } from '@perennial/domain/access/policy';
+import { vendorOf } from '@perennial/domain/scope/rules';
+import { savedAs } from '@perennial/feature-kit/http/download';
 import { linkMessages } from '@perennial/messages/personal-link';
 import { html } from 'hono/html';
 import type { Visit } from '../../personal-link/route.ts';
@@ -37,15 +39,25 @@ export const reportPage = async (
   const query = await queryOf(deps.store, holder);
   if (!file || !query) return undefined;
   if (!may(scope, file.permission)) return show(title, html`<p>${t('ownerOnly')}</p>`, 403);
+  const [name, rest] =
+    'no' in query ? [query.no, query.no] : [periodText(query.period, locale), new URLSearchParams(query)];
   if (!format) {
-    const [name, rest] =
-      'no' in query ? [query.no, query.no] : [periodText(query.period, locale), new URLSearchParams(query)];
+    const login = await deps.store.identity.logins.byEmail(holder.address);
+    const portal = `${deps.consoleUrl}${consolePaths[ref.kind]}${rest}`;
     return show(
       `${title} ${name}`,
       html`<p><a class="button" href="${path}?format=html">${t('read')}</a></p>
 <p><a class="button plain" href="${path}?format=pdf">${t('download')}</a></p>
-<p><a href="${`${deps.consoleUrl}${consolePaths[ref.kind]}${rest}`}">${t('portal')}</a></p>`,
+${login?.tenant === ref.tenant ? html`<p><a href="${portal}">${t('portal')}</a></p>` : ''}`,
     );
   }
-  return reportFile(deps, holder, file, query);
+  const response = await reportFile(deps, holder, file, query);
+  if (format === 'pdf') {
+    const customer = await deps.store.registers.get(vendorOf(scope), 'customers', ref.customer);
+    response.headers.set(
+      'Content-Disposition',
+      savedAs(`${customer?.name ?? ref.customer} ${title} ${name}.pdf`),
+    );
+  }
+  return response;
 };

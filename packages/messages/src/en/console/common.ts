@@ -151,6 +151,7 @@ export const common = {
   'session.limit':
     'This session has reached its time limit. Your unsent input is kept, except for passwords and files.',
   'session.stay': 'Stay signed in',
+  'form.noneOfThese': 'None of these',
   'form.missing': 'Required before this step: {items}',
   'form.lineError': 'Line {line}: {what}',
 

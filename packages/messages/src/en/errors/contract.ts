@@ -1,6 +1,6 @@
 export const contract = {
   'contract.noneInForce':
-    'Customer {customer} has no contract in force today. Add one with `perennial contract apply` or PUT /v1/contracts.',
+    'Customer {customer} has no contract in force today. Add one with `perennial contract apply` or POST /v1/contracts.',
   'contract.notFound': 'Contract {contract} does not exist.',
   'contract.tax': 'Give the tax rate as `percent`, such as 6.',
   'contract.share': 'Give each share a date in `on` and a `percent` of the annual fee.',

@@ -15,6 +15,8 @@ export const entitlement = {
   'entitlement.workEndsEarly': 'The work ends before it begins. Swap the two times.',
   'entitlement.badUnits': '{units} is not a valid number of units. Use a whole number, 0 or more.',
   'entitlement.wrongCounter': 'The reservation belongs to {counter}, not to {key}.',
+  'entitlement.whichRequest':
+    'Which of the customer’s open requests ordered this work: {requests}? Name it with --ticket (API: ticket), or answer none.',
   'entitlement.wrongRequest':
     '{ticket} is not an open service request of the kind {category} for a customer of this plan.',
   'entitlement.notInForce': 'Contract {contract} does not cover this customer on that day.',

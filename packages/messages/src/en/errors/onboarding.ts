@@ -52,7 +52,8 @@ export const onboarding = {
   'workbook.dayDropped': 'The term ends one day earlier, after whole years.',
   'workbook.badAmount': '"{text}" is not an amount. Write it as 120000, ¥120,000 or 12万.',
   'workbook.otherCurrency': 'Enter this sum in {currency}, the currency of the fee.',
-  'workbook.smallFee': 'The fee is below 1,000 yuan. If it is in 万, add (万元) to the heading.',
+  'workbook.smallFee':
+    'The fee is only {fee}. If it is in 万, add (万元) to the heading. If it is right, answer with --small-fee yuan (API: smallFee).',
   'workbook.largeFee': 'The fee is 100 million yuan or more. Check it against the unit in the heading.',
   'workbook.totalSpread': 'The amount is taken as that of the whole term, and converted to an annual fee.',
   'workbook.paidUnclear': 'The sum paid cannot be worked out from this. Enter an amount.',
@@ -100,9 +101,9 @@ export const onboarding = {
   'workbook.nameOnly':
     '"{name}" has no other data, and is not imported. If it is a customer, add a site, contact or date.',
   'workbook.shortfall':
-    '{customer}: paid {paid} and unpaid {unpaid} are {gap} less than the fee of {fee}. Is that a discount or a mistake? Answer with --difference discount, paid or unpaid (API: difference). Otherwise it stays owed.',
+    '{customer}: paid {paid} and unpaid {unpaid} are {gap} less than the fee of {fee}. Is that a discount or a mistake? Answer with --difference discount, paid or unpaid (API: difference).',
   'workbook.excess':
-    '{customer}: paid {paid} and unpaid {unpaid} are {gap} more than the fee of {fee}. Which is right? A debt of an earlier year needs that contract’s row. Answer with --difference paid or unpaid (API: difference). Otherwise the sum paid holds.',
+    '{customer}: paid {paid} and unpaid {unpaid} are {gap} more than the fee of {fee}. Which is right? A debt of an earlier year needs that contract’s row. Answer with --difference paid or unpaid (API: difference).',
   'workbook.sameCustomer':
     'Is "{name}" the same customer as "{other}"? Answer with --same-customer yes or no (API: sameCustomer). Otherwise it is a new customer.',
   'workbook.asOf':

@@ -114,6 +114,7 @@ export const onboarding = {
   'answer.no': 'A new customer',
   'answer.yes': 'The same customer',
   'answer.unpaid': 'The sum unpaid is right',
+  'answer.yuan': 'The fee is right',
   'answer.paid': 'The sum paid is right',
   'answer.discount': 'A discount',
   'field.moneyOn': 'Sums as of',

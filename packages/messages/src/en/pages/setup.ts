@@ -340,11 +340,14 @@ export const setup = {
   'terms.download': 'Download file',
   'terms.upload': 'Upload file',
   'terms.effectiveFrom': 'Amendment effective from',
-  'terms.effectiveHint': 'If empty, it takes effect at once.',
+  'terms.effectiveHint':
+    'If empty, it takes effect at once. Open tickets keep their targets, unless it is dated before their opening.',
   'terms.agreed': 'We have already agreed on this. Apply it now, and show it as unconfirmed.',
   'terms.ownerMail.notice': 'When you save, the customer’s owner is notified by mail.',
   'terms.ownerMail.request': 'When you save, the customer’s owner is asked by mail to confirm it.',
-  'terms.feeByYearEnd': 'By {date}, the customer’s service fees add up to {next} instead of {old}.',
+  'terms.feeByYearEnd':
+    'From {from} to {date}, the customer’s service fees add up to {next} instead of {old}.',
+  'terms.coming': 'From {time}',
   'terms.reasonHint': 'The customer’s owner reads it.',
   'terms.everything': 'All terms, or a file',
   'terms.payment': 'Fee and payment',
@@ -387,7 +390,8 @@ export const setup = {
   'terms.vendorContact': 'Vendor contact',
   'terms.customerContact': 'Customer contact',
   'terms.services': 'Included services',
-  'terms.servicesHint': 'Once any service is listed, those that are not listed are excluded.',
+  'terms.servicesHint':
+    'Once any service is listed, those that are not listed are excluded. Times count tickets and pieces of work. Hours count logged time. Days count the days of on-site visits, and eight hours of a training or customization; a phone call or remote session uses none.',
   'terms.addService': 'Add service',
   'terms.otherContract':
     'This file is for contract {found}, not {id}. Nothing was saved. Upload it on the page of that contract.',

@@ -28,7 +28,7 @@ export const concession = {
   'clause.payment': 'payment terms',
   'clause.other': 'other clauses',
   'clause.obligations': 'obligations',
-  'fee': 'The fee for the days through {date} changes from {old} to {next}.',
+  'fee': 'The fee for the days from {from} through {date} changes from {old} to {next}.',
   'breaches': 'These breaches are withdrawn, with credits of {amount}: {list}.',
   'openTickets': 'The breaches of tickets that are not listed here stay.',
   'reason': 'Reason: {reason}',

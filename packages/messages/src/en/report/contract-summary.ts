@@ -39,10 +39,9 @@ export const contractSummary = {
   'quarter.risk': 'A signed report cannot be edited, only corrected by another.',
   'quarter.refusal': 'The report is not sent, and comes back to us.',
   'amendment.term': 'The changed term reaches back to {time}.',
-  'amendment.until':
-    'From {time}, the clauses of an existing version apply instead, with an annual fee of {fee}.',
+  'amendment.until': 'The amendment from {time} still applies. The annual fee is then {fee}.',
   'amendment.byYearEnd':
-    'By the end of the contract year ({date}), the fees add up to {next} instead of {old}.',
+    'From {from} to the end of the contract year ({date}), the fees add up to {next} instead of {old}.',
   'amendment.prorated':
     'Each month costs a twelfth of the annual fee then in force, and a part of a month counts by its days.',
   'amendment.withTax': 'With tax, a year costs {next} instead of {old}.',

@@ -18,7 +18,8 @@ export const highlights = {
     'We have timed responses and resolutions since {date}, so the SLA of earlier work was not measured.',
   'importedUnmeasured': 'Tickets from our earlier records were not timed, so their SLA was not measured.',
   'noRise': 'Figures from so short a time cannot raise the fee.',
-  'measuredOnly': 'These figures cover only the tickets that were timed, since {date}.',
+  'measuredOnly':
+    'Counts include imported tickets. Times and attainment cover only the tickets that were timed, since {date}.',
   'work': 'Work done',
   'date': 'Date',
   'what': 'Work',
@@ -32,7 +33,7 @@ export const highlights = {
   'origin.entered': 'Entered by us',
   'unlisted':
     'The most urgent and most recent are listed; there {count, plural, one {is # more} other {are # more}}.',
-  'continuing': 'We continue to work on{more, select, yes {, among others} other {}}: {list}.',
+  'continuing': 'Still open at the end of the period{more, select, yes {, among others} other {}}: {list}.',
   'figure.received': 'Tickets received',
   'figure.resolved': 'Tickets resolved',
   'figure.others': 'Other services delivered',

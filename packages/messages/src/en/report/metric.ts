@@ -1,7 +1,7 @@
 export const metric = {
   'tickets-opened.name': 'Tickets opened',
   'tickets-opened.definition':
-    'Tickets opened in the period, including those cancelled later. Not counted: imported tickets, and those that belong to other work, such as a migration',
+    'Tickets opened in the period, including imported ones and those cancelled later. Not counted: tickets that belong to other work, such as a migration',
   'tickets-opened.formula': 'Number of "opened" events in the period',
   'tickets-resolved.name': 'Tickets resolved',
   'tickets-resolved.definition': 'Tickets resolved in the period and not reopened by its end',

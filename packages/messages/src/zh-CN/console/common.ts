@@ -152,6 +152,7 @@ export const common = {
   'session.idle': '您已长时间未操作。未提交的内容会保留（密码和文件除外）。',
   'session.limit': '本次登录即将达到最长时限。未提交的内容会保留（密码和文件除外）。',
   'session.stay': '保持登录',
+  'form.noneOfThese': '都不是',
   'form.missing': '请先补充：{items}',
   'form.lineError': '第 {line} 行：{what}',
 

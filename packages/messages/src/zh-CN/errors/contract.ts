@@ -3,7 +3,7 @@ import type { Translation } from '../../translate.ts';
 
 export const contract = {
   'contract.noneInForce':
-    '客户 {customer} 当前没有生效的合同，请先通过 `perennial contract apply` 或 PUT /v1/contracts 录入。',
+    '客户 {customer} 当前没有生效的合同，请先通过 `perennial contract apply` 或 POST /v1/contracts 录入。',
   'contract.notFound': '合同 {contract} 不存在。',
   'contract.tax': '请用 `percent` 填写税率，例如 6。',
   'contract.share': '请为每期付款填写日期 `on` 和占年服务费的比例 `percent`。',

@@ -15,6 +15,8 @@ export const entitlement = {
   'entitlement.workEndsEarly': '工作的结束时间早于开始时间，请对调。',
   'entitlement.badUnits': '数量 {units} 无效，请填写不小于 0 的整数。',
   'entitlement.wrongCounter': '该额度占用属于 {counter}，而非 {key}。',
+  'entitlement.whichRequest':
+    '本次工作对应该客户的哪个服务请求：{requests}？请用 --ticket 指定（API：ticket）；都不是则填 none。',
   'entitlement.wrongRequest': '{ticket} 不是本方案所涉客户的、类别为“{category}”的未关闭服务请求。',
   'entitlement.notInForce': '合同 {contract} 不属于该客户，或当天不在合同期内。',
   'entitlement.nothingToSign': '合同 {contract} 没有待签署的重算。',

@@ -51,7 +51,8 @@ export const onboarding = {
   'workbook.dayDropped': '已按整年计，到期日提前一天。',
   'workbook.badAmount': '“{text}”不是有效的金额。请写成 120000、¥120,000 或 12万。',
   'workbook.otherCurrency': '请按年费的币种（{currency}）填写该金额。',
-  'workbook.smallFee': '年费不足 1,000 元。如果单位是万元，请在表头注明“(万元)”。',
+  'workbook.smallFee':
+    '年费只有 {fee}。如果单位是万元，请在表头注明“(万元)”；如果金额无误，请用 --small-fee yuan 作答（API：smallFee）。',
   'workbook.largeFee': '年费高达 1 亿元以上，请核对表头的金额单位。',
   'workbook.totalSpread': '该金额按整个合同期的总额处理，已折算为年费。',
   'workbook.paidUnclear': '无法据此算出已收金额，请直接填写金额。',
@@ -86,9 +87,9 @@ export const onboarding = {
     '文件中已没有“{old}”。“{name}”是对它的更正，还是新增的？请用 --similar correct 或 add 作答（API：similar）。',
   'workbook.nameOnly': '“{name}”所在行没有其他内容，未导入。如果它是客户，请补充站点、联系人或日期。',
   'workbook.shortfall':
-    '{customer}：已收 {paid} 加未收 {unpaid}，比应收的 {fee} 少 {gap}。差额是优惠，还是填错了？请用 --difference discount、paid 或 unpaid 作答（API：difference），否则差额仍计为欠款。',
+    '{customer}：已收 {paid} 加未收 {unpaid}，比应收的 {fee} 少 {gap}。差额是优惠，还是填错了？请用 --difference discount、paid 或 unpaid 作答（API：difference）。',
   'workbook.excess':
-    '{customer}：已收 {paid} 加未收 {unpaid}，比应收的 {fee} 多 {gap}。以哪一列为准？往年欠款请随对应合同另起一行。请用 --difference paid 或 unpaid 作答（API：difference），否则以已收为准。',
+    '{customer}：已收 {paid} 加未收 {unpaid}，比应收的 {fee} 多 {gap}。以哪一列为准？往年欠款请随对应合同另起一行。请用 --difference paid 或 unpaid 作答（API：difference）。',
   'workbook.sameCustomer':
     '“{name}”与“{other}”是同一家客户吗？请用 --same-customer yes 或 no 作答（API：sameCustomer），否则作为新客户导入。',
   'workbook.asOf':

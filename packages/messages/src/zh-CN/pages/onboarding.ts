@@ -111,6 +111,7 @@ export const onboarding = {
   'answer.no': '是新客户',
   'answer.yes': '是同一家',
   'answer.unpaid': '以未收为准',
+  'answer.yuan': '金额无误',
   'answer.paid': '以已收为准',
   'answer.discount': '是优惠',
   'field.moneyOn': '金额截止日',

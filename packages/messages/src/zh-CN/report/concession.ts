@@ -28,7 +28,7 @@ export const concession = {
   'clause.payment': '付款条件',
   'clause.other': '其他条款',
   'clause.obligations': '履约事项',
-  'fee': '按天折算，截至 {date} 的服务费由 {old} 变为 {next}。',
+  'fee': '按天折算，{from} 至 {date} 的服务费由 {old} 变为 {next}。',
   'breaches': '以下超时记录将撤销，涉及服务抵扣 {amount}：{list}。',
   'openTickets': '未在此列出的工单，其超时记录保持不变。',
   'reason': '原因：{reason}',

@@ -36,8 +36,8 @@ export const contractSummary = {
   'quarter.risk': '签署后不能修改，只能另出更正报告。',
   'quarter.refusal': '报告不发送，退回修改。',
   'amendment.term': '合同期限的变动追溯至 {time}。',
-  'amendment.until': '{time} 起仍执行已有版本的条款，年服务费为 {fee}。',
-  'amendment.byYearEnd': '到本合同年度末（{date}），累计应付服务费由 {old} 变为 {next}。',
+  'amendment.until': '{time} 起生效的修订照常执行，届时年服务费为 {fee}。',
+  'amendment.byYearEnd': '{from} 至合同年度末（{date}），应付服务费由 {old} 变为 {next}。',
   'amendment.prorated': '每月按当时年服务费的十二分之一计，不足一月按天折算。',
   'amendment.withTax': '含税后每年应付由 {old} 变为 {next}。',
 } satisfies Translation<typeof en>;

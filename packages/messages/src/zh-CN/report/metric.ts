@@ -3,7 +3,7 @@ import type { Translation } from '../../translate.ts';
 
 export const metric = {
   'tickets-opened.name': '新建工单数',
-  'tickets-opened.definition': '期间内创建的工单，含后来取消的，不含导入的，也不含随迁移等其他工作创建的',
+  'tickets-opened.definition': '期间内创建的工单，含导入的和后来取消的，不含随迁移等其他工作创建的',
   'tickets-opened.formula': '期间内创建的工单数',
   'tickets-resolved.name': '解决工单数',
   'tickets-resolved.definition': '期间内解决且期末仍为已解决的工单，重新打开的不计',

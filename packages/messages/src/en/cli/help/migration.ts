@@ -31,8 +31,7 @@ export const migration = {
   'migrate plan': "preview a plan's tables, rows, rules, lossy conversions and duration; writes nothing",
   'migrate start': 'create and start a migration from a plan, or start an existing one',
   'migrate start <plan>': 'a .yaml, .yml or .json file, or a migration number such as M-1001',
-  'migrate start --ticket':
-    'service request that ordered the migration and uses the entitlement in its place',
+  'migrate start --ticket': 'the service request that ordered it, or none (default: the open one)',
   'migrate list': 'list migrations, newest first',
   'migrate show': "show a migration's phase, tables, blockers and rule results",
   'migrate show --all-tables': 'list every table (default: at most 50, those that need attention first)',

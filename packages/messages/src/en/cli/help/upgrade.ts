@@ -9,7 +9,7 @@ export const upgrade = {
   'upgrade start': 'create an upgrade and start its rehearsal; no other site is changed before approval',
   'upgrade start <plan>': 'a .yaml, .yml or .json file, or an upgrade number such as U-1001',
   'upgrade start --change': 'related change, e.g. C-1001',
-  'upgrade start --ticket': 'service request that ordered the upgrade and uses the entitlement in its place',
+  'upgrade start --ticket': 'the service request that ordered it, or none (default: the open one)',
   'upgrade list': 'list upgrades, newest first',
   'upgrade list --release': 'filter by release, e.g. erp@1.3.0',
   'upgrade show': "show an upgrade's phase, waves and blockers, or its sites",

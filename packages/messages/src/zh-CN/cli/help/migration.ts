@@ -31,7 +31,7 @@ export const migration = {
   'migrate plan': '预览方案的表、行数、规则、有损转换和耗时；不写入数据',
   'migrate start': '按方案创建并启动迁移，或启动已创建的迁移',
   'migrate start <plan>': '方案文件（.yaml、.yml 或 .json），或迁移编号，如 M-1001',
-  'migrate start --ticket': '对应的服务请求工单，服务额度改由该工单占用',
+  'migrate start --ticket': '对应的服务请求，没有则填 none（默认取未关闭的那一个）',
   'migrate list': '列出迁移，最新的在前',
   'migrate show': '查看迁移的阶段、各表状态、阻塞项和规则执行结果',
   'migrate show --all-tables': '列出全部表（默认最多 50 张，需处理的在前）',

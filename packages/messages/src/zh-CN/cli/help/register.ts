@@ -37,6 +37,8 @@ export const register = {
   'register import --same-customer': '名称相近的是否为同一客户：yes 或 no；可按单元格作答，如 A2=yes,A7=no',
   'register import --difference':
     '已收加未收不等于应收时：discount、paid 或 unpaid；可按单元格作答，如 F2=discount,F7=paid',
+  'register import --small-fee': '确认不足 1,000 元的年费单位是元：yuan；可按单元格作答，如 E2=yuan',
+  'customer import --small-fee': '确认不足 1,000 元的年费单位是元：yuan；可按单元格作答，如 E2=yuan',
   'register import --as-of': '金额的截止日期（默认取自表格标题）',
   'register import --includes': '包含的服务及每年额度，例如 desk,training=2,customization=5d',
   'customer import --same-customer': '名称相近的是否为同一客户：yes 或 no；可按单元格作答，如 A2=yes,A7=no',

@@ -11,7 +11,7 @@ export const upgrade = {
   'upgrade start': '创建升级并开始演练；审批通过前不会改动其他站点',
   'upgrade start <plan>': '方案文件（.yaml、.yml 或 .json），或升级编号，如 U-1001',
   'upgrade start --change': '关联的变更，如 C-1001',
-  'upgrade start --ticket': '对应的服务请求工单，服务额度改由该工单占用',
+  'upgrade start --ticket': '对应的服务请求，没有则填 none（默认取未关闭的那一个）',
   'upgrade list': '列出升级，最新的在前',
   'upgrade list --release': '按版本筛选，如 erp@1.3.0',
   'upgrade show': '查看升级的阶段、批次和阻塞项，或各站点情况',

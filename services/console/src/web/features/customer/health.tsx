@@ -46,7 +46,7 @@ export const SignalValue = ({ name, signal }: { name: SignalName; signal: Signal
 export const HealthFigures = ({ signals }: Pick<CustomerHealth, 'signals'>) => {
   const s = useMessages(customerMessages);
   const basisOf = (name: SignalName, { value, count }: Signal): string | undefined =>
-    count && value !== undefined && name !== 'obligations' && name !== 'renewal'
+    count && value !== undefined && name !== 'late' && name !== 'renewal'
       ? s(`basis.${name}`, { count, percent: signals.satisfaction.satisfiedPct ?? 0 })
       : undefined;
   return (

@@ -25,7 +25,7 @@ import { HeldNotice } from './held.tsx';
 const { useSearch, useNavigate } = getRouteApi('/customers');
 
 const hasData = (name: SignalName, { value, grade }: Signal): boolean =>
-  grade === 'risk' || (name === 'obligations' ? Boolean(value) : value !== undefined);
+  grade === 'risk' || (name === 'late' ? Boolean(value) : value !== undefined);
 
 export const CustomersPage = () => {
   const t = useT();

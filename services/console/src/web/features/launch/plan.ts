@@ -40,7 +40,7 @@ export const checkPlan = async (kind: Kind, plan: string): Promise<CheckedPlan> 
 /** Returns the run's number. With the same key, a retry after a failed start finds the run that was already created. */
 export const startRun = async (
   kind: Kind,
-  body: { plan: string },
+  body: { plan: string; ticket?: string | undefined },
   idempotencyKey: string,
 ): Promise<string> => {
   const { no } = await postForm(`/v1/${kind}s`, { body, idempotencyKey });

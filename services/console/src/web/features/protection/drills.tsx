@@ -36,8 +36,8 @@ const Drills = ({ site }: { site: string | undefined }) => {
               ],
               bodyOf: ({ site: id = '' }) => ({ id }),
             }}
-            send={async (params) => {
-              const { no } = await api.post('/v1/sites/{id}/drills', { params, body: {} });
+            send={async ({ id, ...body }) => {
+              const { no } = await api.post('/v1/sites/{id}/drills', { params: { id }, body });
               await navigate({ search: { tab: 'drills', id: no } });
             }}
             changes={['protection']}

@@ -9,7 +9,7 @@ import { useState } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useExplain } from '../../i18n/explain.ts';
 import { useMessages } from '../../i18n/hooks.ts';
-import { Refusal } from '../../parts/form/form.tsx';
+import { Refusal, RequestChoice } from '../../parts/form/form.tsx';
 import { type CheckedPlan, Summary, startRun, useEditedPlan } from '../launch/index.ts';
 
 export type DraftedProps = { draft: UpgradeDraft; checked: CheckedPlan };
@@ -23,7 +23,7 @@ export const DraftedPlan = ({
   const [, setEditedPlan] = useEditedPlan('upgrade');
   const [idempotencyKey] = useState(randomId);
   const starting = useMutation({
-    mutationFn: () => startRun('upgrade', { plan }, idempotencyKey),
+    mutationFn: (ticket: string | undefined) => startRun('upgrade', { plan, ticket }, idempotencyKey),
     onSuccess: (no) => {
       void client.invalidateQueries({ queryKey: ['upgrades'] });
       return navigate({ to: '/upgrades/$no', params: { no } });
@@ -53,6 +53,7 @@ export const DraftedPlan = ({
         {u('startHint')}
       </Text>
       {starting.error ? <Refusal error={starting.error} /> : null}
+      <RequestChoice error={starting.error} onChoose={starting.mutate} />
       <Group justify="flex-end">
         <Button variant="default" onClick={edit}>
           {u('editPlan')}
@@ -60,7 +61,7 @@ export const DraftedPlan = ({
         <Button
           disabled={findings.some(({ level }) => level === 'error')}
           loading={starting.isPending}
-          onClick={() => starting.mutate()}
+          onClick={() => starting.mutate(undefined)}
         >
           {u('start')}
         </Button>
