@@ -17,6 +17,7 @@ const { values } = parseArgs({
   options: {
     'seed': { type: 'string', default: '1' },
     'steps': { type: 'string', default: '500' },
+    'accounts': { type: 'boolean', default: false },
     'keep-going': { type: 'boolean', default: false },
     'replay': { type: 'string', multiple: true },
     'shorten': { type: 'string' },
@@ -57,13 +58,20 @@ const simulate = async (seed: number, count: number): Promise<Fault[]> => {
   const isOver = (): boolean => faults.length > 0 && !values['keep-going'];
   const { world, close } = await openWorld(report);
   try {
-    await playSeed(world, { seed, steps: count, isOver, onStep: (step) => steps.push(step), onReply });
+    await playSeed(world, {
+      seed,
+      steps: count,
+      accounts: values.accounts,
+      isOver,
+      onStep: (step) => steps.push(step),
+      onReply,
+    });
   } finally {
     writeSteps(join(folder, 'steps.json'), steps);
     saveLogs(world.dir, folder);
     await close();
   }
-  sayCoverage(world);
+  if (!values.accounts) sayCoverage(world);
   say(
     `Seed ${seed}: ${steps.length} steps, ${faults.length} faults. Its steps, mail and logs are in ${folder}`,
   );

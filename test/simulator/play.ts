@@ -1,4 +1,5 @@
 /** Plays drawn steps or a stored list, with a round of checks now and then. */
+import { drawAccountStep } from './accounts/draw.ts';
 import { roundOfChecks } from './checks/round.ts';
 import { diceFor } from './draw/dice.ts';
 import { drawStep, signInAgain } from './draw/step.ts';
@@ -20,6 +21,8 @@ const madeBy = (step: Step, reply: Reply | undefined): string | undefined => {
 export type Play = {
   seed: number;
   steps: number;
+  /** Only steps of customers' accounts. */
+  accounts?: boolean;
   /** Ends the run early. */
   isOver: () => boolean;
   /** Gets each step before it is taken, so that a list has the step at which a fault was reported. */
@@ -29,12 +32,12 @@ export type Play = {
 
 export const playSeed = async (
   world: World,
-  { seed, steps, isOver, onStep, onReply }: Play,
+  { seed, steps, accounts, isOver, onStep, onReply }: Play,
 ): Promise<void> => {
   const [dice, check] = [diceFor(seed), roundOfChecks(world)];
   for (let taken = 1; taken <= steps && !isOver(); taken += 1) {
     await signInAgain(world);
-    const step = await drawStep(world, dice);
+    const step = accounts ? drawAccountStep(dice, taken) : await drawStep(world, dice);
     onStep(step);
     const reply = await perform(world, step);
     onReply(step, reply);

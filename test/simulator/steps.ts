@@ -1,6 +1,8 @@
 /** What a person does. A run is a list of steps, which can be stored as JSON and replayed. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { z } from 'zod';
+import { accountStep } from './accounts/steps.ts';
 
 const actor = {
   /** The person's email address. */
@@ -63,6 +65,7 @@ const stepsSchema = z.array(
     mailStep,
     linkStep,
     signStep,
+    accountStep,
     z.strictObject({ kind: z.literal('accept-invitation'), ...actor }),
     z.strictObject({ kind: z.literal('wait'), seconds: z.number() }),
     z.strictObject({ kind: z.literal('restart-worker') }),

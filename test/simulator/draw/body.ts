@@ -98,7 +98,6 @@ const editedPlan: Filler = async (scene) => {
 
 const wholeBodies: Record<string, Filler> = {
   'POST /v1/contracts': amendedContract,
-  'PUT /v1/contracts': amendedContract,
   'POST /v1/service-plans': editedPlan,
   'POST /v1/releases': newRelease,
 };

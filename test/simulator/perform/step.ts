@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { performAccountStep } from '../accounts/perform.ts';
 import { editStep, type Step } from '../steps.ts';
 import { resolveTimes } from '../times.ts';
 import { acceptInvitation, signIn } from '../world/accounts.ts';
@@ -40,6 +41,7 @@ const nameOf = (step: PersonStep): string => {
 /** Returns the product's response, or undefined if the step has none or its person cannot take it. */
 export const perform = async (world: World, step: Step): Promise<Reply | undefined> => {
   world.step += 1;
+  if (step.kind === 'account') return performAccountStep(world, step);
   if (step.kind === 'wait') return sleep(step.seconds * 1_000, undefined);
   if (step.kind === 'restart-worker') return world.restartWorker().then(() => undefined);
   const person = personWith(world, step.by);
