@@ -18,6 +18,7 @@ export const statement = procedureFor('account.read')
       through,
       closing,
       unknownBefore,
+      isAdvance: loaded.statement.isAdvance,
       paidSince: loaded.paidSince,
       recipients: loaded.recipients ?? [],
       latest: loaded.latest,

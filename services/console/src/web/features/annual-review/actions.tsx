@@ -10,13 +10,15 @@ import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Codec, Field } from '../../parts/form/fields.ts';
+import type { Codec, Field, FieldOf } from '../../parts/form/fields.ts';
 import { ButtonLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
 import type { Contract } from '../contract/index.ts';
 import { useScenarioFields } from './what-if.tsx';
 
 const changes = ['annual-reviews'];
+
+type ReviewField = FieldOf<'/v1/contract-years/{id}/annual-reviews'>;
 
 export const Submit = ({ year, contract }: { year: string; contract: Contract }) => {
   const s = useMessages(annualReviewPages);
@@ -26,7 +28,7 @@ export const Submit = ({ year, contract }: { year: string; contract: Contract })
   const navigate = useNavigate();
   const currency = currencyOf(contract);
   const codec: Codec = { read: String, write: (text) => Math.round(Number(text) * minorUnits(currency)) };
-  const rows = (name: string, label: string, add: string, columns: Field[]): Field => ({
+  const rows = (name: ReviewField['name'], label: string, add: string, columns: Field[]): ReviewField => ({
     kind: 'rows',
     name,
     label,
@@ -34,7 +36,7 @@ export const Submit = ({ year, contract }: { year: string; contract: Contract })
     columns,
     optional: true,
   });
-  const fields: Field[] = [
+  const fields: ReviewField[] = [
     { kind: 'text', name: 'summary', label: a('summary'), optional: true },
     {
       kind: 'number',
