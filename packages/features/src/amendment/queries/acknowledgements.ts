@@ -1,5 +1,6 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { worseClauses } from '@perennial/domain/concession/weakened';
+import type { ContractDraft } from '@perennial/domain/contract/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import { effectiveAt } from '@perennial/store/contract/effective';
@@ -43,30 +44,46 @@ const stateOf = (
   return { state: objection ? 'objected' : 'unacknowledged' };
 };
 
-/** Undefined unless `next` replaces the unconfirmed amendment before it from the same day, as after a typing error. */
+type Correction = { of: Acknowledgement; clauses: Acknowledgement['clauses']; comparedWith?: number };
+
+/**
+ * Undefined unless `next` replaces an unconfirmed amendment from the same day, as after a typing error. If others were
+ * entered in between, it must change all of that one's clauses again.
+ */
 const correctionOf = async (
   store: Store,
   scope: Scope,
-  open: Acknowledgement | undefined,
+  found: readonly Acknowledgement[],
   versions: readonly ContractVersion[],
   next: NextVersion,
-): Promise<Acknowledgement['clauses'] | undefined> => {
-  const previous = versions.findLast(({ version, carries }) => version < next.version && !carries);
-  if (!open || open.state === 'acknowledged' || open.version !== previous?.version || !next.worse)
-    return undefined;
-  const earlier = versions.filter(({ version }) => version <= open.comparedWith);
-  const [agreed, draft] = await Promise.all([
-    store.contracts.draft(
-      scope,
-      next.id,
-      effectiveAt(earlier, next.effectiveFrom)?.version ?? open.comparedWith,
-    ),
-    next.unsaved ?? store.contracts.draft(scope, next.id, next.version),
-  ]);
-  if (!agreed || !draft) return undefined;
-  const isSameDay =
-    dateAt(draft.timeZone, previous.effectiveFrom) === dateAt(draft.timeZone, next.effectiveFrom);
-  return isSameDay ? worseClauses(agreed, agreed, draft) : undefined;
+): Promise<Correction | undefined> => {
+  if (!next.worse || found.every(({ state }) => state === 'acknowledged')) return undefined;
+  const draft = next.unsaved ?? (await store.contracts.draft(scope, next.id, next.version));
+  if (!draft) return undefined;
+  const entered = versions.filter(({ version, carries }) => version < next.version && !carries);
+  const previous = entered.findLast(
+    ({ effectiveFrom }) =>
+      dateAt(draft.timeZone, effectiveFrom) === dateAt(draft.timeZone, next.effectiveFrom),
+  );
+  const open = found.find(({ version, state }) => version === previous?.version && state !== 'acknowledged');
+  if (!previous || !open) return undefined;
+  const termsAt = async (newest: number, at: number): Promise<ContractDraft> => {
+    const { version = newest } =
+      effectiveAt(
+        versions.filter((one) => one.version <= newest),
+        at,
+      ) ?? {};
+    return (await store.contracts.draft(scope, next.id, version)) ?? draft;
+  };
+  const worseThan = (old: ContractDraft): Acknowledgement['clauses'] => worseClauses(old, old, draft);
+  const { comparedWith } = open;
+  if (previous === entered.at(-1))
+    return { of: open, comparedWith, clauses: worseThan(await termsAt(comparedWith, next.effectiveFrom)) };
+  const replaced = await termsAt(next.version - 1, next.effectiveFrom);
+  const changed = [...worseThan(replaced), ...worseClauses(draft, draft, replaced)];
+  return open.clauses.every((clause) => changed.includes(clause))
+    ? { of: open, clauses: worseThan(await termsAt(next.version - 1, previous.effectiveFrom - 1)) }
+    : undefined;
 };
 
 /** The amendments that may be worse for the customer, oldest first. The caller has checked access to the contract. */
@@ -85,9 +102,9 @@ export const acknowledgementsOf = async (
   const found: Acknowledgement[] = [];
   for (const stored of versions) {
     const { version, worse = [] } = stored;
-    const corrected = await correctionOf(store, scope, found.at(-1), versions, stored);
-    const { comparedWith = version - 1 } = (corrected && found.pop()) ?? {};
-    const clauses = corrected ?? worse;
+    const corrected = await correctionOf(store, scope, found, versions, stored);
+    if (corrected) found.splice(found.indexOf(corrected.of), 1);
+    const { comparedWith = version - 1, clauses = worse } = corrected ?? {};
     if (clauses.length === 0) continue;
     const attempts = approvals
       .filter(({ record }) => record.version === version)
@@ -108,7 +125,7 @@ export const acknowledgementsOf = async (
   return found;
 };
 
-/** The clauses that would await the owner if this version were saved, in case it corrects the one before. */
+/** The clauses that would await the owner if this version were saved, in case it corrects an earlier one. */
 export const correctedClauses = async (
   store: Store,
   asker: Scope,
@@ -119,5 +136,5 @@ export const correctedClauses = async (
     acknowledgementsOf(store, scope, next.id),
     store.contracts.versions(scope, next.id),
   ]);
-  return correctionOf(store, scope, found.at(-1), versions, next);
+  return (await correctionOf(store, scope, found, versions, next))?.clauses;
 };

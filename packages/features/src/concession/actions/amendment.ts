@@ -186,9 +186,14 @@ const signedRenewal = async (
     Boolean,
   );
 
+const isUnused = async (store: Store, scope: Scope, contract: Contract): Promise<boolean> =>
+  !(await store.concessions.hasPast(scope, contract)) &&
+  !(await store.openings.get(scope, contract.id))?.paid &&
+  (await store.payments.list(scope, { contract: contract.id })).items.length === 0;
+
 /**
  * The clauses that the owner is asked to acknowledge, of an amendment that needs no signature. Back-dating a contract that has no
- * past only corrects how it was entered.
+ * past, and no payment, only corrects how it was entered.
  */
 export const clausesToAcknowledge = async (
   store: Store,
@@ -198,7 +203,7 @@ export const clausesToAcknowledge = async (
 ): Promise<Amendment['clauses']> => {
   const { effectiveFrom, now } = proposal;
   const isBackdated = dateAt(newest.timeZone, effectiveFrom) < dateAt(newest.timeZone, now);
-  if (isBackdated && !(await store.concessions.hasPast(scope, newest))) return [];
+  if (isBackdated && (await isUnused(store, scope, newest))) return [];
   if ((await signedRenewal(store, scope, proposal))?.isAsSigned) return [];
   const replaced = (await store.contracts.versionAt(scope, newest.id, effectiveFrom)) ?? newest;
   return worseClauses(

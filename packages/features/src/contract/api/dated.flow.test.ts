@@ -58,6 +58,21 @@ test.each(Object.entries(doors))('through %s, each amendment keeps its own date'
   expect((await t.get('contracts/feb/statement?period=2026-02-15..2027-02-14')).closing).toBe(20_500_000);
 });
 
+test('a rise that is taken back no longer awaits the owner, whatever was entered in between', async () => {
+  const amend = doors['the form'];
+  await amend(fee(240_000), '&effectiveFrom=2026-08-15');
+  await amend(fee(180_000), '&effectiveFrom=2026-04-15');
+  await amend(fee(180_000), '&effectiveFrom=2026-08-15');
+  const { items } = await t.get('contracts/feb/amendments');
+  expect(items.map(({ version }) => version)).toEqual([3]);
+});
+
+test('the owner is asked about a back-dated rise of a contract that has been paid for', async () => {
+  await t.post('contracts/feb/payments', { amount: 3_000_000, paidOn: '2026-02-20', reference: 'bank' });
+  await doors['the form'](fee(180_000), '&effectiveFrom=2026-02-15');
+  expect((await t.get('contracts/feb/amendments')).items).toMatchObject([{ state: 'unacknowledged' }]);
+});
+
 test('a ticket keeps the targets of its opening, unless the amendment is dated before it', async () => {
   const { no } = await t.post('tickets', aBody());
   t.world.clock.now += 60_000;
