@@ -52,7 +52,11 @@ const entriesOf = (directory: Directory, kind: Kind): readonly Entry[] => {
 };
 
 /** The entries of one kind with localized names. People are limited to the vendor's active staff. */
-export const useEntries = (kind: Kind, assignable = false): { id: string; name: string }[] => {
+export const useEntries = (
+  kind: Kind,
+  assignable = false,
+  ofCustomer?: string,
+): { id: string; name: string }[] => {
   const directory = useDirectory();
   const locale = useLocale();
   return useMemo(
@@ -62,8 +66,9 @@ export const useEntries = (kind: Kind, assignable = false): { id: string; name: 
           ({ customer, deactivatedAt }) => kind !== 'people' || (customer ?? deactivatedAt) === undefined,
         )
         .filter(({ cannotWork }) => !(assignable && cannotWork))
+        .filter(({ customer }) => ofCustomer === undefined || customer === ofCustomer)
         .map((entry) => ({ id: entry.id, name: localName(entry, locale) })),
-    [directory, kind, locale, assignable],
+    [directory, kind, locale, assignable, ofCustomer],
   );
 };
 

@@ -19,7 +19,7 @@ import {
 } from '@mantine/core';
 import { zoneName } from '@perennial/messages/format/zone';
 import { useMutation } from '@tanstack/react-query';
-import { type KeyboardEvent, useId, useState } from 'react';
+import { type KeyboardEvent, use, useId, useState } from 'react';
 import { personLabel, useCustomerPeople } from '../../api/customer-people.ts';
 import { type Kind, useEntries } from '../../api/directory.ts';
 import { userZone } from '../../api/user-time.ts';
@@ -28,6 +28,7 @@ import { DemoCredentials } from '../demo/slots.tsx';
 import { usePinyin } from '../pinyin.ts';
 import { type Choice, linesOf, type InputProps as Props } from './fields.ts';
 import { RowsInput } from './rows-input.tsx';
+import { PrefillContext, useStart } from './start.ts';
 import { storeFile } from './upload.ts';
 
 /** With the hint below, two inputs on one line stay aligned. */
@@ -85,12 +86,13 @@ const PickInput = ({
   );
 };
 
-const EntryInput = ({ of, assignable, ...props }: Props & { of: Kind; assignable?: boolean }) => (
-  <PickInput
-    {...props}
-    data={useEntries(of, assignable).map(({ id, name }) => ({ value: id, label: name }))}
-  />
-);
+/** A form that was started for a customer offers only their sites. */
+const EntryInput = ({ of, assignable, ...props }: Props & { of: Kind; assignable?: boolean }) => {
+  const page = use(PrefillContext);
+  const { forCustomer = page.customer } = useStart();
+  const entries = useEntries(of, assignable, of === 'sites' ? forCustomer : undefined);
+  return <PickInput {...props} data={entries.map(({ id, name }) => ({ value: id, label: name }))} />;
+};
 
 const PeopleInput = ({ customer, ...props }: Props & { customer: string | undefined }) => {
   const staff = useEntries('people').map(({ id, name }) => ({ value: id, label: name }));
