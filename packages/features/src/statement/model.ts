@@ -64,6 +64,7 @@ export const statementSchema = z.object({
   otherCurrencies: z.array(z.object({ currency: z.string(), closing: z.int() })).optional(),
   isOpeningUnknown: z.boolean().optional().describe('Payments without dates are not deducted from `opening`'),
   hasOtherBalances: z.boolean().optional().describe('The customer’s other contracts are not settled'),
+  otherCredit: z.int().optional().describe('How much of `closing` their credit covers'),
   unknownBefore: z
     .string()
     .optional()

@@ -6,7 +6,7 @@ import { defineMessages } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import { type LoadedStatement, lineKinds } from './model.ts';
-import { itemText, lastDueOn } from './report/lines.ts';
+import { creditNote, itemText, lastDueOn } from './report/lines.ts';
 
 const messages = defineMessages(en, zhCN);
 
@@ -44,7 +44,9 @@ export const statementSummary = (
         ...otherCurrencies.map((one) =>
           t('otherCurrency', { amount: amountText(one.closing, one.currency, locale) }),
         ),
-        statement.hasOtherBalances && t('hasOtherBalances'),
+        statement.otherCredit
+          ? creditNote(statement, locale)
+          : statement.hasOtherBalances && t('hasOtherBalances'),
         t('checkPayments'),
         t('noInvoice'),
       ],

@@ -28,9 +28,24 @@ test.each(['customers/acme', 'contracts/feb-2027'])('the bill is paid through %s
   expect((await t.get('customers/acme/account')).balances).toMatchObject([{ balance: 0 }]);
   await pay(door, 31_500, '2027-01-05');
   await t.sign(approval);
+  expect(await t.get(`contracts/${next}/statement`)).toMatchObject({
+    opening: 0,
+    lines: [{ kind: 'payment', date: '2027-01-05' }, { kind: 'fee' }],
+    closing: 0,
+  });
   expect(await owed()).toMatchObject({ feb: 0, [next]: -31_500 });
   t.goTo('2027-02-15');
   expect(await owed()).toMatchObject({ feb: 0, [next]: 0 });
+});
+
+test('a bill says what is left after the credit of another contract', async () => {
+  await t.store.openings.put(t.scope, 'feb', { paid: 12_200_000, moneyOn: '2026-02-28' });
+  t.goTo('2027-01-05');
+  const { next } = await t.post('contracts/feb/renewal', { fee: 12_600_000, onPaper: true });
+  const { approval } = await t.post(`contracts/${next}/statement`, { period: '2027-02-15..2028-02-14' });
+  expect(JSON.stringify(await t.get(`approvals/${approval}`))).toContain(
+    '可抵扣 ¥2,000.00，抵扣后应付 ¥29,500.00',
+  );
 });
 
 test('a payment settles the running year before a debt that nobody has confirmed', async () => {

@@ -55,6 +55,8 @@ export const summary = {
   'hasOtherBalances': 'Other contracts have balances of their own, which are not included.',
   'checkPayments': 'We entered the payments. Please compare them with your records.',
   'earlier': 'From earlier periods (payments follow)',
+  'otherCredit':
+    'Your other contracts have a credit of {credit}, which you may deduct. That leaves {rest} to pay.',
   'paidSince': 'We have since received {amount} from you, which is not deducted above.',
 } as const;
 

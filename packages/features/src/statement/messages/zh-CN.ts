@@ -55,6 +55,7 @@ export const summary = {
   'hasOtherBalances': '其他合同另有余额，不在本对账单内。',
   'checkPayments': '收款由我司登记，请与贵司付款记录核对。',
   'earlier': '前期账款（已收款见下）',
+  'otherCredit': '贵司其他合同的结余可抵扣 {credit}，抵扣后应付 {rest}。',
   'paidSince': '此后已收到贵司付款 {amount}，未从上述金额中扣除。',
 } satisfies Translation<typeof en.summary>;
 

@@ -90,7 +90,8 @@ export const draftStatement = async (
   const balancesIn = (code: string) =>
     balancesOf(
       own.filter((entry) => entry.currency === code && entry.date <= through),
-      { from: period.from, to: through },
+      // A first bill lists what was paid ahead, instead of opening with it.
+      { from: isAdvance && period.from === sources.contract.from ? '' : period.from, to: through },
       closedIn(code),
     );
   const balances = balancesIn(currency);
@@ -107,6 +108,7 @@ export const draftStatement = async (
   const isUndatedAfter = (day: string): boolean =>
     totalOf(own.filter(({ kind, date }) => kind === 'opening' && date > day)) !== 0;
   const others = entries.filter(({ contract, date }) => contract !== id && date <= through);
+  const otherCredit = Math.min(balances.closing, -totalOf(others.filter((one) => one.currency === currency)));
   const detailed = (line: StatementLine): StatementLine => {
     const entry = line.id.replace(/^adjustment\//, '');
     return { ...line, ...(details.get(entry) ?? details.get(`${entry} ${line.adjusts?.date ?? line.date}`)) };
@@ -126,6 +128,7 @@ export const draftStatement = async (
     ...(otherCurrencies.length > 0 && { otherCurrencies }),
     ...((invoices.length > 0 || invoicedBefore > 0) && { invoiced: invoicedBefore + totalOf(invoices) }),
     ...(netted(others, (one) => [one.contract, one.currency]).length > 0 && { hasOtherBalances: true }),
+    ...(otherCredit > 0 && { otherCredit }),
     ...(balances.opening !== 0 && isUndatedAfter(addDays(period.from, -1)) && { isOpeningUnknown: true }),
     ...(isUndatedAfter(through) && { unknownBefore: opening?.moneyOn }),
   };

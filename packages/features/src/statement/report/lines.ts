@@ -43,6 +43,16 @@ export const payeeLines = (payee: Partial<Payee> | undefined, locale: Locale): s
   ];
 };
 
+/** What is left to pay after the credit of the customer's other contracts. */
+export const creditNote = (
+  { otherCredit = 0, closing, currency }: Pick<Statement, 'otherCredit' | 'closing' | 'currency'>,
+  locale: Locale,
+): string =>
+  accountMessages(locale)('otherCredit', {
+    credit: amountText(otherCredit, currency, locale),
+    rest: amountText(closing - otherCredit, currency, locale),
+  });
+
 /** When the last charge of a bill is due. */
 export const lastDueOn = ({ through, lines }: Omit<Statement, 'totals'>): string =>
   lines.map(({ dueOn = through }) => dueOn).reduce(later, through);
@@ -97,6 +107,8 @@ export const accountNotes = (
   {
     unknownBefore,
     hasOtherBalances,
+    otherCredit,
+    closing,
     otherCurrencies = [],
     invoiced,
     currency,
@@ -111,7 +123,8 @@ export const accountNotes = (
     ...otherCurrencies.map((one) =>
       t('otherCurrency', { amount: amountText(one.closing, one.currency, locale) }),
     ),
-    ...(hasOtherBalances ? [t('hasOtherBalances')] : []),
+    ...(otherCredit ? [creditNote({ otherCredit, closing, currency }, locale)] : []),
+    ...(hasOtherBalances && !otherCredit ? [t('hasOtherBalances')] : []),
     ...(invoiced ? [t('invoiced', { amount: amountText(invoiced, currency, locale) })] : []),
   ];
 };
