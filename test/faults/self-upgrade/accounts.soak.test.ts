@@ -49,6 +49,8 @@ const enter = async (call, customer, { terms, pay = [], reverse, amendment }) =>
   const { matrix, levels, timeZone } = file;
   const fileOf = (first, amount) => ({
     ...{ id: `${customer}-${first}`, customer, matrix, levels, timeZone, ...termOf(first) },
+    autoCloseAfter: '120h',
+    reopenWithin: '336h',
     annualFee: { currency: 'CNY', amount },
     ...terms,
   });
