@@ -12,8 +12,8 @@ export const markersIn = (text: string): string[] => [
 export const renumberMarkers = (text: string, offset: number): string =>
   text.replaceAll(pattern, (word) => markerWord(Number(word.slice(2)) + offset));
 
-/** Each fee is a unique amount in yuan, such as 1,042,317. */
-export const feeAmount = (number: number): number => 1_000_317 + (number % 1_000) * 1_000;
+/** Each fee is a unique amount in yuan, such as 1,042,317. Neighbours lie far apart, or a credit would turn one into the other. */
+export const feeAmount = (number: number): number => 1_000_317 + ((number * 211) % 1_000) * 1_000;
 
 /** Finds them in yuan and in fen, with or without separators. Each is returned in yuan. */
 export const feesIn = (text: string): string[] => [
