@@ -117,6 +117,7 @@ export const setupJourneys = (its: Its): void => {
       .setInputFiles({ name: 'acme.json', mimeType: 'application/json', buffer });
     await page.getByText('This file is for contract acme-service, not kangda-care.').waitFor();
     await fillIn(page.getByRole('group', { name: 'P3 1' }), { Within: '30' });
+    await fillIn(page, { 'Amendment effective from': first.from });
     await page.getByRole('button', { name: 'Review' }).click();
     await dialog.getByRole('row', { name: 'Levels › P3 › Resolution › Within 24 hours 30 hours' }).waitFor();
     await dialog.getByRole('link', { name: no }).waitFor();

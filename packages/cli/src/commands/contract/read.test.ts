@@ -101,12 +101,12 @@ test('a contract of another customer is 4', async () => {
   expect(err).toContain('Contract bohai does not exist. (notFound)');
 });
 
-test('list shows the latest terms of each with its fee', async () => {
+test('list shows today’s terms of each with its fee', async () => {
   api.reply({
     body: { items: [contract, { ...contract, id: 'bohai', annualFee: undefined, title: undefined }] },
   });
   const { out } = await perennial('contract', 'list');
-  expect(asked()).toEqual(['GET /v1/contracts?latest=true']);
+  expect(asked()).toEqual(['GET /v1/contracts?today=true']);
   expect(out).toMatchInlineSnapshot(`
     "Contract   Version  Customer  From        To          Annual fee     Title
     acme-2026  3        acme      2026-01-01  2026-12-31  ¥1,200,000.00  Service contract

@@ -77,7 +77,10 @@ export const reasons = {
   ),
   'POST /v1/contracts/:id/statement': { none: 'a signature follows' },
   'POST /v1/contracts/:id/payments': { none: 'it only creates a record' },
-  'POST /v1/contracts/:id/payments/reverse': reversal('payments', 'payment', { paidOn: '2026-01-02' }),
+  'POST /v1/contracts/:id/payments/reverse': reversal('payments', 'payment', {
+    paidOn: '2026-01-02',
+    allocation: [],
+  }),
   'POST /v1/contracts/:id/account-items': { none: 'it only creates a record' },
   'POST /v1/contracts/:id/account-items/reverse': reversal('accountItems', 'account-item', {
     kind: 'charge',
