@@ -106,10 +106,12 @@ export const workspaceJourneys = (its: Its): void => {
     const reply = page.getByRole('textbox', { name: 'Reply' });
     await reply.fill('Not sent');
     // The session is shared with the other tests, so the server must not end it.
-    await page.route('**/auth/sign-out', (route) => route.fulfill({ json: {} }), { times: 1 });
+    await page.route('**/auth/sign-out', (route) => route.fulfill({ json: {} }));
     await page.getByRole('banner').getByRole('button', { name: '李伟' }).click();
     await page.getByRole('menuitem', { name: 'Sign out' }).click();
     await page.waitForURL(/sign-in/, { waitUntil: 'commit' });
+    // Not earlier: a navigation that starts while interception is being switched off can stay paused.
+    await page.unroute('**/auth/sign-out');
     await its().visits.takeOver('agent');
     await its().visits.open(path);
     await expect.poll(() => reply.inputValue()).toBe('');
