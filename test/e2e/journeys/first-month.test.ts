@@ -214,16 +214,17 @@ test('a renewed year is billed and paid before it starts, in one dialog each', {
   await world.owners[2].next('确认或提出异议');
   const page = await world.visits.open(`/statements/${next}`);
   const form = await openForm(page, '发送账单');
-  await form.getByText('¥63,000.00').waitFor();
+  // The contract is paid by quarter.
+  await form.getByText('¥15,750.00').waitFor();
   await inspectScreen('bill', page);
   await submit(form);
-  await confirm(2, '¥63,000.00');
-  await fillIn(await openForm(page, '登记收款'), { 金额: '63000' });
+  await confirm(2, '¥15,750.00');
+  await fillIn(await openForm(page, '登记收款'), { 金额: '15750' });
   await submit(form);
   expect(await get(`contracts/${next}/statement`)).toMatchObject({ isAdvance: true, closing: 0 });
   expect((await get('customers/customer-2/account')).contracts).toMatchObject([
     { contract: id, balance },
-    { contract: next, balance: -6_300_000 },
+    { contract: next, balance: -1_575_000 },
   ]);
 });
 

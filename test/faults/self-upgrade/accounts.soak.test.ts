@@ -48,7 +48,12 @@ const enter = async (call, customer, { terms, pay = [], reverse, amendment }) =>
   const { file } = await call('GET', `contracts/${(await call('GET', 'contracts')).items[0].id}/source`);
   const { matrix, levels, timeZone } = file;
   const fileOf = (first, amount) => ({
-    ...{ id: `${customer}-${first}`, customer, matrix, levels, timeZone, ...termOf(first) },
+    id: `${customer}-${first}`,
+    customer,
+    matrix,
+    levels,
+    timeZone,
+    ...termOf(first),
     autoCloseAfter: '120h',
     reopenWithin: '336h',
     annualFee: { currency: 'CNY', amount },

@@ -1,7 +1,6 @@
 /** The end of `demo:year`: the annual review is signed, and Acme accepts a stricter SLA. */
 
 import { addDays } from '@perennial/domain/time/dates';
-import { decidingSignature } from '@perennial/feature-kit/gate/follow';
 import { acceptProposal } from '@perennial/features/annual-review/actions/decide';
 import { applyOutcome, approvalOf } from '@perennial/features/annual-review/actions/follow';
 import { submitReview } from '@perennial/features/annual-review/actions/submit';
@@ -48,11 +47,7 @@ const renew = async (past: Past): Promise<void> => {
   const offer = await latestRenewal(store, scope, contract.id);
   if (!offer) throw new Error(`Contract ${contract.id} has no renewal`);
   const approval = await sign(await renewalApprovalOf(store, scope, offer));
-  await applyAnswer(deps, scope, offer, {
-    approval,
-    isApproved: true,
-    signature: decidingSignature(approval),
-  });
+  await applyAnswer(deps, scope, offer, { approval, isApproved: true, signature: approval.signatures[0] });
 };
 
 /** The review is made a fortnight before the term ends, so that the renewal is decided in time. */
