@@ -100,6 +100,7 @@ export const consoleVariants = {
     'Which services do the contracts include? Until that is entered, none is shown as agreed or free, and tickets work as usual.',
   'workbook.asOf':
     'As of which day do the sums hold? Without an answer it is {date}. Statements that end before that day have no balance.',
+  'statement.identical': '{no} already has this amount, date and reference, so nothing was added.',
   'entitlement.whichRequest': 'Which of the customer’s open requests ordered this work: {requests}?',
   'workbook.smallFee':
     'The fee is only {fee}. If it is in 万, add (万元) to the heading, and choose the file again.',

@@ -86,6 +86,7 @@ export const consoleVariants = {
   'workbook.includes':
     '这些合同包含哪些服务？也可以稍后录入；录入之前，不会向客户显示任何服务承诺，工单照常受理。',
   'workbook.asOf': '表中金额统计到哪一天？不填则按 {date}；在该日之前结束的对账期间无法算出余额。',
+  'statement.identical': '已有金额、日期和凭证号都相同的记录 {no}，本次未登记。',
   'entitlement.whichRequest': '本次工作对应该客户的哪个服务请求：{requests}？',
   'workbook.smallFee': '年费只有 {fee}。如果单位是万元，请在表头注明“(万元)”后重新选择文件。',
   'workbook.sameCustomer': '“{name}”与“{other}”是同一家客户吗？',
