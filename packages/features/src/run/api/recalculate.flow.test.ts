@@ -38,6 +38,9 @@ const apply = async (what: string, raw: string, query = '') => {
   expect(reply.status).toBe(201);
   return (reply.json as unknown as Applied).run;
 };
+/** Only an amendment that is dated before a ticket changes its targets. */
+const backdated = 'effectiveFrom=2026-01-05T01:00:03Z';
+const correct = (raw: string) => apply('contracts', raw, `?${backdated}`);
 const deps = (over: Partial<RecalculateDeps> = {}): RecalculateDeps => ({
   store: world.store,
   command: (workflowId, envelope) => flow.answer({ workflowId, envelope }),
@@ -106,11 +109,11 @@ test('what the run did is what the preview said, to the millisecond', async () =
   await world.as('agent', 'POST', `/v1/tickets/${held}/hold`, {
     body: { on: 'customer', reason: 'a log file' },
   });
-  const preview = await world.as('lead', 'POST', '/v1/contracts?dryRun=true', {
+  const preview = await world.as('lead', 'POST', `/v1/contracts?dryRun=true&${backdated}`, {
     raw: contractYaml({ p2: '6h', p3: '30h' }),
     type: 'application/yaml',
   });
-  const run = await apply('contracts', contractYaml({ p2: '6h', p3: '30h' }));
+  const run = await correct(contractYaml({ p2: '6h', p3: '30h' }));
   expect(run.total).toBe(4);
   await drive(deps());
   const dues = (items: unknown) =>
@@ -125,23 +128,19 @@ test('what the run did is what the preview said, to the millisecond', async () =
   });
 });
 
-test('a change of a later date waits for it, and takes along what was opened meanwhile', async () => {
+test('a change of a later date leaves the tickets alone that were opened before it', async () => {
   const first = await open();
   const run = await apply('contracts', contractYaml({ p3: '60h' }), '?effectiveFrom=2026-01-06');
   const second = await open();
-  await drive(deps());
-  expect(retargets()).toEqual([]);
-  expect(await runOf(run.id)).toMatchObject({ state: 'waiting', total: 1, done: 0 });
   world.clock.now = Date.parse('2026-01-06T00:00:00+08:00');
   await drive(deps());
-  expect(await runOf(run.id)).toMatchObject({ state: 'done', total: 2, done: 2 });
-  for (const no of [first, second])
-    expect(await recordOf(no)).toMatchObject({ contract: { version: 3 }, clocks: [{ revision: 2 }] });
+  expect([await runOf(run.id), retargets()]).toMatchObject([{ state: 'done', total: 0 }, []]);
+  for (const no of [first, second]) expect(await recordOf(no)).toMatchObject({ contract: { version: 2 } });
 });
 
 test('a ticket that closed meanwhile is done with a note, one that the store lost is failed with its reason', async () => {
   const [closing, lost] = [await open(), await open()];
-  const run = await apply('contracts', contractYaml({ p3: '60h' }));
+  const run = await correct(contractYaml({ p3: '60h' }));
   await world.as('lead', 'POST', `/v1/tickets/${closing}/cancel`, { body: { reason: 'opened twice' } });
   const broken = deps({
     command: (workflowId, envelope) => {
@@ -167,7 +166,7 @@ const withRuns = (over: Partial<Store['runs']>): Store => ({
 
 test('a ticket that comes to its end between the look at it and the command is done with a note', async () => {
   const no = await open();
-  const run = await apply('contracts', contractYaml({ p3: '60h' }));
+  const run = await correct(contractYaml({ p3: '60h' }));
   const cancelling = deps({
     command: async (workflowId, envelope) => {
       await world.as('lead', 'POST', `/v1/tickets/${no}/cancel`, { body: { reason: 'opened twice' } });
@@ -181,7 +180,7 @@ test('a ticket that comes to its end between the look at it and the command is d
 
 test('while the workflow service is away nothing is lost and nothing fails; it goes on when it is back', async () => {
   const nos = [await open(), await open(), await open()];
-  const run = await apply('contracts', contractYaml({ p3: '60h' }));
+  const run = await correct(contractYaml({ p3: '60h' }));
   const away = deps({
     command: () => Promise.reject(new DomainError('flow.unavailable', coded({ message: 'no answer' }))),
   });
@@ -203,9 +202,9 @@ test('while the workflow service is away nothing is lost and nothing fails; it g
 
 test('a later amendment that comes while a run is under way wins, and no ticket goes back to the older one', async () => {
   for (let i = 0; i < 4; i += 1) await open();
-  const first = await apply('contracts', contractYaml({ p3: '60h' }));
+  const first = await correct(contractYaml({ p3: '60h' }));
   await stepOnce({ ...deps(), store: withRuns({ leaseItems: async () => [] }) });
-  const second = await apply('contracts', contractYaml({ p3: '90h' }));
+  const second = await correct(contractYaml({ p3: '90h' }));
   await drive(deps());
   for (const id of [first.id, second.id]) expect(await runOf(id)).toMatchObject({ state: 'done', done: 4 });
   for (const item of await itemsOf(second.id))
@@ -218,7 +217,7 @@ test('a later amendment that comes while a run is under way wins, and no ticket 
 
 test('several runners at once give each ticket its command once', async () => {
   for (let i = 0; i < 12; i += 1) await open();
-  const run = await apply('contracts', contractYaml({ p3: '60h' }));
+  const run = await correct(contractYaml({ p3: '60h' }));
   for (let turn = 0; turn < 12; turn += 1) {
     await Promise.all([stepOnce(deps()), stepOnce(deps()), stepOnce(deps())]);
     world.clock.now += 1_000;
@@ -272,7 +271,7 @@ test('killed before or after any step, it goes on where it was, and each ticket 
   for (const when of ['before', 'after'] as const)
     for (let n = 1; ; n += stride) {
       rounds += 1;
-      const run = await apply('contracts', contractYaml({ p3: `${100 + rounds}h` }));
+      const run = await correct(contractYaml({ p3: `${100 + rounds}h` }));
       const before = retargets().length;
       const victim = killedAt(n, when);
       for (let turn = 0; turn < 8 && !victim.reached(); turn += 1) {
