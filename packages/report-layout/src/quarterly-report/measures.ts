@@ -110,7 +110,9 @@ export const dictionarySection = ({ figures }: QuarterlyReport, fmt: Formatter):
               { title: fmt.t('source') },
             ],
             rows: metricIds
-              .filter((id) => figures.every((one) => one.metric !== id || informativeFigures(figures).includes(one)))
+              .filter((id) =>
+                figures.every((one) => one.metric !== id || informativeFigures(figures).includes(one)),
+              )
               .map((id) => {
                 const { name, definition, formula, source } = metrics[id];
                 return [name, definition, formula, source].map(fmt.localized);

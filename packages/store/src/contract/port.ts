@@ -55,3 +55,14 @@ export interface ContractRepository {
   /** The version of one contract that has taken effect last at an instant, whatever its dates. */
   versionAt(scope: Scope, id: string, at: number): Promise<Contract | undefined>;
 }
+
+export type NewContract = {
+  contract: Contract;
+  draft: ContractDraft;
+  effectiveFrom: number;
+  reason: string | undefined;
+  /** Set for an amendment that the owner has not signed, and of which they are therefore notified. */
+  worse?: ContractVersion['worse'];
+  carries?: ContractVersion['carries'];
+  fileHash?: ContractVersion['fileHash'];
+};

@@ -10,21 +10,10 @@ import type { Collections, Rows } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
 import { scheduleJob, wakeJobs } from '../job/write.ts';
-import type { ContractVersion } from './port.ts';
+import type { NewContract } from './port.ts';
 import { queueCover } from './queue-cover.ts';
 
 type ContractRow = Rows['contracts'];
-
-export type NewContract = {
-  contract: Contract;
-  draft: ContractDraft;
-  effectiveFrom: number;
-  reason: string | undefined;
-  /** Set for an amendment that the owner has not signed, and of which they are therefore notified. */
-  worse?: ContractVersion['worse'];
-  carries?: ContractVersion['carries'];
-  fileHash?: ContractVersion['fileHash'];
-};
 
 const json = (value: unknown): JsonValue => JSON.parse(JSON.stringify(value ?? null));
 

@@ -10,7 +10,7 @@ import type { ClockKind } from '@perennial/domain/sla/policy/rules';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
-import type { NewContract } from '../contract/write.ts';
+import type { NewContract } from '../contract/port.ts';
 import type { Page } from '../core/page.ts';
 
 export type RunReason = CommandBodies['retarget']['reason'];

@@ -35,7 +35,8 @@ const ofReview = (method, step, bohai, body?) => ({
 });
 
 export const seed = async (world, word) => ({
-  '/v1/annual-reviews/:no': (await anAnnualReview(world, 'acme-secret', { remark: word, hasNoOffer: true })).no,
+  '/v1/annual-reviews/:no': (await anAnnualReview(world, 'acme-secret', { remark: word, hasNoOffer: true }))
+    .no,
 });
 
 export const tenancyRows = [

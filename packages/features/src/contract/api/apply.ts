@@ -2,7 +2,7 @@ import { isoIn } from '@perennial/domain/calendar/iso';
 import { contractFaults } from '@perennial/domain/contract/check';
 import { contractFile } from '@perennial/domain/contract/schema';
 import { contractWarnings } from '@perennial/domain/contract/warnings';
-import { type FieldFault } from '@perennial/domain/errors';
+import type { FieldFault } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { readFileBody } from '@perennial/feature-kit/http/read-file';
 import { localized } from '@perennial/messages/localize';

@@ -20,7 +20,7 @@ const termsOn = async (date) => {
   return [annualFee.amount / 100, levels.P1.clocks[0].target.ms / 60_000, paymentDays];
 };
 
-let ownFile;
+let ownFile = february;
 const doors = {
   'the form': async (edit, query) => {
     const { file, editedFrom } = await t.get('contracts/feb/source', 'lei');

@@ -22,7 +22,9 @@ const elsewhere = 'the ticket came under these terms by another change';
 
 /** The revision that this run made. Others by the same person are older than the run, or than its effective time. */
 const revisionOf = ({ revisions }: Clock, { reason, actor, effectiveFrom, createdAt }: RunHead) =>
-  revisions.find((r) => r.reason === reason && r.actor === actor.id && r.at >= Math.max(effectiveFrom, createdAt));
+  revisions.find(
+    (r) => r.reason === reason && r.actor === actor.id && r.at >= Math.max(effectiveFrom, createdAt),
+  );
 
 /** How the run moved a clock, according to its revisions. Without one, the clock's present values. */
 const moveOf = (planned: ClockMove, clock: Clock | undefined, run: RunHead): ClockMove => {

@@ -10,8 +10,9 @@ import type { Locale } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
 import { accountMessages } from '../messages.ts';
 import type { LoadedStatement } from '../model.ts';
+import { confirmationOf } from '../queries/confirmation.ts';
 import { type Asked, draftStatement, submissionOf } from '../queries/read.ts';
-import { confirmationOf, loadSubmitted } from '../queries/submitted.ts';
+import { loadSubmitted } from '../queries/submitted.ts';
 import { statementSummary } from '../summary.ts';
 import { postLedger } from './post.ts';
 

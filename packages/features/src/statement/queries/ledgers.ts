@@ -12,7 +12,7 @@ import type { StoreContext } from '@perennial/store/core/context';
 import { chargesOf } from '@perennial/store/entitlement/ledger';
 import type { Charge } from '@perennial/store/entitlement/port';
 import type { SubmittedStatement } from '../records.ts';
-import { confirmationOf } from './submitted.ts';
+import { confirmationOf } from './confirmation.ts';
 
 export type CustomerScope = Scope & { customer: string };
 

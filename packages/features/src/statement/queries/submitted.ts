@@ -1,22 +1,13 @@
-import { policies } from '@perennial/domain/approval/policies';
 import { counted } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { approvalFor, type Wanted } from '@perennial/store/approval/find';
+import { approvalFor } from '@perennial/store/approval/find';
 import type { Store } from '../../store.ts';
-import { type LoadedStatement, statementSubject } from '../model.ts';
+import type { LoadedStatement } from '../model.ts';
 import type { SubmittedStatement } from '../records.ts';
+import { confirmationOf } from './confirmation.ts';
 
 export type Submitted = LoadedStatement & { record: SubmittedStatement };
-
-export const confirmationOf = ({ tenant, customer, no, hash }: SubmittedStatement): Wanted => ({
-  tenant,
-  customer,
-  subject: { type: statementSubject, id: no },
-  gate: 'confirm',
-  record: { type: statementSubject, id: no, version: 1, hash },
-  policy: policies.customer,
-});
 
 const unsignedState = (approval: ApprovalRecord | undefined): LoadedStatement['state'] => {
   if (approval?.state === 'pending') return 'pending';

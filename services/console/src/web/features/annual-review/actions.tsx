@@ -28,7 +28,12 @@ export const Submit = ({ year, contract }: { year: string; contract: Contract })
   const navigate = useNavigate();
   const currency = currencyOf(contract);
   const codec: Codec = { read: String, write: (text) => Math.round(Number(text) * minorUnits(currency)) };
-  const rows = (name: ReviewField['name'], label: string, add: string, columns: Field[]): ReviewField => ({
+  const rows = (
+    name: 'benefits' | 'plan' | 'options',
+    label: string,
+    add: string,
+    columns: Field[],
+  ): ReviewField => ({
     kind: 'rows',
     name,
     label,
