@@ -69,7 +69,7 @@ export const accountFaults = async (world: World, vendor: Vendor, account: Accou
     const hasEnded = lastDayOf(one) < today;
     const period = hasEnded ? `?period=${today}..${today}` : '';
     const { closing, totals } = await get<Statement>(`/v1/contracts/${id}/statement${period}`);
-    const through = from > today ? from : today;
+    const through = [from, today].sort()[1] ?? today;
     faults.push(
       ...differs(
         'a statement’s charges',

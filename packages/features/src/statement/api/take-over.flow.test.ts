@@ -6,8 +6,8 @@ import { withClient } from '@perennial/store/core/bulk-client';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { february, openFebruary } from '../../testing/february.ts';
 import { gates } from '../gates.ts';
+import { confirmationOf } from '../queries/confirmation.ts';
 import { draftStatement } from '../queries/read.ts';
-import { confirmationOf } from '../queries/submitted.ts';
 
 const period = { name: '2026-02-15..2026-05-14', from: '2026-02-15', to: '2026-05-14' };
 const owner = { customer: 'acme', contract: 'feb' };

@@ -55,8 +55,6 @@ export const summary = {
   'hasOtherBalances': 'Other contracts have balances of their own, which are not included.',
   'checkPayments': 'We entered the payments. Please compare them with your records.',
   'earlier': 'From earlier periods (payments follow)',
-  'otherCredit':
-    'Your other contracts have a credit of {credit}, which you may deduct. That leaves {rest} to pay.',
   'paidSince': 'We have since received {amount} from you, which is not deducted above.',
 } as const;
 
@@ -286,6 +284,8 @@ export const texts = {
   'free': 'No extra charge',
   'enteredPrice': '{price} (entered by the vendor)',
   'earlier': 'From earlier periods (payments follow)',
+  'otherCredit':
+    'Your other contracts have a credit of {credit}, which you may deduct. That leaves {rest} to pay.',
   'paidSince': 'We have since received {amount} from you, which this statement does not deduct.',
   'feeAdjustment': 'Fee adjustment (difference after an amendment)',
   'submitToday': 'Send the statement up to today',

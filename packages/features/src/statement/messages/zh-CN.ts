@@ -55,7 +55,6 @@ export const summary = {
   'hasOtherBalances': '其他合同另有余额，不在本对账单内。',
   'checkPayments': '收款由我司登记，请与贵司付款记录核对。',
   'earlier': '前期账款（已收款见下）',
-  'otherCredit': '贵司其他合同的结余可抵扣 {credit}，抵扣后应付 {rest}。',
   'paidSince': '此后已收到贵司付款 {amount}，未从上述金额中扣除。',
 } satisfies Translation<typeof en.summary>;
 
@@ -276,6 +275,7 @@ export const texts = {
   'free': '不另收费',
   'enteredPrice': '{price}（服务商录入）',
   'earlier': '前期账款（已收款见下）',
+  'otherCredit': '贵司其他合同的结余可抵扣 {credit}，抵扣后应付 {rest}。',
   'paidSince': '此后已收到贵司付款 {amount}，未从本对账单中扣除。',
   'feeAdjustment': '服务费调整（合同修订后的差额）',
   'submitToday': '发送截至今天的对账单',
