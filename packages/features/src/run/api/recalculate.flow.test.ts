@@ -254,7 +254,6 @@ const killedAt = (n: number, when: 'before' | 'after') => {
       store: {
         ...store,
         runs: mortal(store.runs),
-        contracts: mortal(store.contracts),
         tickets: mortal(store.tickets),
       },
       command: dying((workflowId: string, envelope: Given['envelope']) =>
