@@ -1,11 +1,8 @@
 /** The text that an importer gets for a cell, and the signs that a spreadsheet program has damaged it. */
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { type Message, msg } from '@perennial/messages/message';
-import { amountCellText, type Cell, displayedText, roundedDateText, uncalculated } from './workbook/cell.ts';
+import { type Cell, displayedText, uncalculated } from './workbook/cell.ts';
 import { columnLetters } from './workbook/sheet.ts';
-
-/** `date`: a date cell is `YYYY-MM-DD HH:MM:SS`, or one half of it. `amount`: a number is not rounded by its format. */
-export type ReadAs = 'displayed' | 'date' | 'amount';
 
 const excelDigits = 15;
 
@@ -33,10 +30,8 @@ const hasLostDigits = (cell: Cell): boolean =>
   (cell.format !== undefined || !/^-?\d{15}0*[1-9]\d*$/.test(cell.value));
 
 /** A number that has lost digits comes in scientific notation, as in a CSV file, so it never passes for the real one. */
-export const cellText = (cell: string | Cell | undefined, readAs: ReadAs = 'displayed'): string => {
+export const cellText = (cell: string | Cell | undefined): string => {
   if (typeof cell !== 'object') return withoutFloatError(trim(cell ?? ''));
-  if (readAs === 'amount') return trim(amountCellText(cell));
-  if (readAs === 'date' && cell.kind === 'date') return roundedDateText(cell);
   if (hasLostDigits(cell))
     return Number(Number(cell.value).toPrecision(excelDigits)).toExponential().toUpperCase();
   return trim(displayedText(cell));
@@ -59,7 +54,7 @@ export const cutNumberMessage = (text: string): Message => msg('register.scienti
 
 const errorValue = /^#(N\/A|REF!|VALUE!|DIV\/0!|NAME\?|NUM!|NULL!|SPILL!|CALC!|#+)$/;
 
-/** An error value such as #REF!, or a formula that was saved without its result. */
+/** An error value such as #REF!, or a formula that has not been calculated. */
 export const isErrorText = (text: string): boolean => text === uncalculated || errorValue.test(text);
 
 /** Such as `D7`. `position` counts from 0. */

@@ -1,8 +1,10 @@
 /** Splits CSV text into rows, whichever separator and line ends the spreadsheet used. */
 
-import { withZh } from '@perennial/messages/localize';
+import { finished } from 'node:stream/promises';
+import { setImmediate } from 'node:timers/promises';
 import { msg } from '@perennial/messages/message';
-import { CsvError, type Options, parse } from 'csv-parse/sync';
+import { CsvError, Parser } from 'csv-parse';
+import { parse } from 'csv-parse/sync';
 import { TableError } from './error.ts';
 import { type GridRow, type HeaderScore, headerSearchRows } from './grid.ts';
 
@@ -14,71 +16,87 @@ export const separatorCandidates = [[','], [';'], ['\t'], ['|'], [',', '，'], [
 
 const lineEnds = (text: string): number => text.match(/\r\n|\r|\n/g)?.length ?? 0;
 
+const ragged = { recordDelimiter: ['\r\n', '\n', '\r'], relaxColumnCount: true };
+
 /**
  * Rows may differ in length. The parser still creates an error for each that differs from the first, as all do below a
  * title, and recording those errors' stacks would take two thirds of its time.
  */
-const parseRagged = (text: string, options: Options): string[][] => {
+const withoutStacks = <T>(run: () => T): T => {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 0;
   try {
-    return parse(text, { ...options, recordDelimiter: ['\r\n', '\n', '\r'], relaxColumnCount: true });
+    return run();
   } finally {
     Error.stackTraceLimit = stackTraceLimit;
   }
 };
 
-/** Stops the parser. */
-class Enough extends Error {}
+/** Other requests run between two pieces of this size. */
+const pieceBytes = 32_768;
 
-const split = (text: string, delimiter: string[], limit: number): { rows: GridRow[]; error?: TableError } => {
+type Split = { rows: GridRow[]; error?: TableError };
+
+const split = async (text: string, delimiter: string[], limit: number): Promise<Split> => {
   const rows: GridRow[] = [];
   let line = 1;
-  try {
-    parseRagged(text, {
-      delimiter,
-      relaxQuotes: true,
-      trim: true,
-      onRecord: (cells: string[]) => {
-        if (cells.some((cell) => cell.trim() !== '')) rows.push({ line, cells });
-        line += cells.reduce((sum, cell) => sum + lineEnds(cell), 1);
-        if (rows.length >= limit) throw new Enough();
-        return null;
-      },
-    });
-    return { rows };
-  } catch (error) {
-    if (error instanceof Enough) return { rows };
-    if (!(error instanceof CsvError)) throw error;
-    const message =
-      error.code === 'CSV_QUOTE_NOT_CLOSED'
-        ? withZh(msg('table.openQuote'))
-        : withZh(msg('table.textAfterQuote'));
-    return { rows, error: new TableError('csv', message, line) };
+  const parser = new Parser({
+    ...ragged,
+    delimiter,
+    relaxQuotes: true,
+    trim: true,
+    onRecord: (all: string[]) => {
+      const cells = all.slice(0, all.findLastIndex((cell) => cell.trim() !== '') + 1);
+      if (cells.length > 0 && rows.length < limit) rows.push({ line, cells, width: all.length });
+      line += all.reduce((sum, cell) => sum + lineEnds(cell), 1);
+      return null;
+    },
+  });
+  const failure = finished(parser.resume()).catch((error: unknown) => error);
+  const bytes = Buffer.from(text);
+  for (let at = 0; at < bytes.length && rows.length < limit && !parser.errored; at += pieceBytes) {
+    if (at > 0) await setImmediate();
+    withoutStacks(() => parser.write(bytes.subarray(at, at + pieceBytes)));
   }
+  const isEnough = rows.length >= limit;
+  parser.end();
+  const error = await failure;
+  if (error === undefined || isEnough) return { rows };
+  if (!(error instanceof CsvError)) throw error;
+  const message = msg(error.code === 'CSV_QUOTE_NOT_CLOSED' ? 'table.openQuote' : 'table.textAfterQuote');
+  return { rows, error: new TableError('csv', message, line) };
 };
 
 /** The separator that yields the most known headings. */
-const detectSeparator = (text: string, score: HeaderScore): string[] => {
+const detectSeparator = async (text: string, score: HeaderScore): Promise<string[]> => {
   const head = text.slice(0, 50_000);
-  const scores = separatorCandidates.map((one) =>
-    Math.max(0, ...split(head, one, headerSearchRows).rows.map(score)),
-  );
+  const scores: number[] = [];
+  for (const one of separatorCandidates)
+    scores.push(Math.max(0, ...(await split(head, one, headerSearchRows)).rows.map(score)));
   return separatorCandidates[scores.indexOf(Math.max(...scores))] ?? [','];
+};
+
+/** Web applications export a table as a page, or as XML, and name it `.xls`. @throws TableError */
+export const refuseMarkup = (text: string): void => {
+  if (
+    /^\s*(<(!doctype|\?xml|html|head|meta|body|table|style|div)\b|MIME-Version:)/i.test(text.slice(0, 1_000))
+  )
+    throw new TableError('xlsx', msg('table.webPage'));
 };
 
 /**
  * Returns the first `limit` rows that are not empty.
  * @throws TableError `csv` for unbalanced quotes.
  */
-export const csvRows = (text: string, score: HeaderScore, limit: number): GridRow[] => {
+export const csvRows = async (text: string, score: HeaderScore, limit: number): Promise<GridRow[]> => {
+  refuseMarkup(text);
   const first = /^[^\r\n]*/.exec(text)?.[0] ?? '';
   const declared = declaredSeparator(first);
   // The declaration's line end stays, so that line numbers match the file.
   const body = declared === undefined ? text : text.slice(first.length);
-  const { rows, error } = split(
+  const { rows, error } = await split(
     body,
-    declared === undefined ? detectSeparator(body, score) : [declared],
+    declared === undefined ? await detectSeparator(body, score) : [declared],
     limit,
   );
   if (error) throw error;
@@ -93,7 +111,7 @@ export const verbatimRecords = (text: string, delimiter: string): string[][] => 
   const unquoted = (): string[][] => text.split(/\r\n|\r|\n/).map((line) => line.split(delimiter));
   if (!text.includes('"')) return unquoted();
   try {
-    return parseRagged(`${text}\n`, { delimiter });
+    return withoutStacks(() => parse(`${text}\n`, { ...ragged, delimiter }));
   } catch (error) {
     if (error instanceof CsvError) return unquoted();
     throw error;

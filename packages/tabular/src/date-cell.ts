@@ -14,9 +14,6 @@ export const inDigits = (text: string): string =>
 export const parseDateCell = (given: string, order?: DateOrder): DateTime | DateFault => {
   const text = inDigits(codeText(given));
   const isSerial = /^[3-6]\d{4}(\.\d+)?$/.test(text);
-  const parsed = parseDateTime(
-    isSerial ? roundedDateText({ kind: 'date', value: text, since1904: false }) : text,
-    order,
-  );
+  const parsed = parseDateTime(isSerial ? roundedDateText({ kind: 'date', value: text }) : text, order);
   return 'fault' in parsed ? dateFault(parsed.fault.code, given) : parsed;
 };

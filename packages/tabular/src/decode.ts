@@ -1,7 +1,10 @@
-/** Decodes a text file. An encoding is detected only where the bytes leave little doubt. */
+/** Turns bytes into text. This is the only place that detects an encoding. */
+
+import { isUtf8 } from 'node:buffer';
 import { TextDecoder } from 'node:util';
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
+import { detect } from 'jschardet';
 import { TableError } from './error.ts';
 
 const byteOrderMarks = [
@@ -45,76 +48,65 @@ const tryDecode = (bytes: Uint8Array, encoding: string): string | undefined => {
   }
 };
 
-const sampleLength = 200_000;
-const nonAsciiRun = /[\u0080-\u{10ffff}]+/gu;
-const isLetter = (character: string | undefined): boolean => /[A-Za-z]/.test(character ?? '');
-
-let common: Set<string> | undefined;
-
-/** GB 2312's punctuation and its 3,755 level-1 characters, which make up over 99% of Chinese text. */
-const commonChinese = (): Set<string> => {
-  const leads = [0xa1, 0xa3, ...Array.from({ length: 40 }, (_, i) => 0xb0 + i)];
-  const pairs = leads.flatMap((lead) => Array.from({ length: 94 }, (_, i) => [lead, 0xa1 + i]).flat());
-  return new Set(new TextDecoder('gb18030').decode(Uint8Array.from(pairs)));
-};
-
-/**
- * Almost any bytes are valid GB 18030. Western text then gives rare characters inside Latin words ("J黵gen"), and Big5
- * gives kana and private-use characters.
- */
-const looksChinese = (decoded: string): boolean => {
-  common ??= commonChinese();
-  const text = decoded.slice(0, sampleLength);
-  let [all, plausible] = [0, 0];
-  for (const { 0: run, index } of text.matchAll(nonAsciiRun)) {
-    all += run.length;
-    const insideWord = run.length === 1 && isLetter(text[index - 1]) && isLetter(text[index + 1]);
-    const foreign = /[\u0370-\u04ff\u3040-\u312f\ue000-\uf8ff]/.test(run);
-    if (!insideWord && !foreign && [...run].some((character) => common?.has(character)))
-      plausible += run.length;
-  }
-  return plausible >= 0.7 * all;
-};
-
-/** UTF-8 with a few damaged bytes is often valid GB 18030 too. */
-const isDamagedUtf8 = (bytes: Uint8Array): boolean => {
-  const text = new TextDecoder().decode(bytes.subarray(0, sampleLength));
-  return (text.match(/[\u4e00-\u9fff]/g)?.length ?? 0) > (text.match(/\uFFFD/g)?.length ?? 0);
-};
+const sampleBytes = 200_000;
 
 const oneScript =
   /^((?:[\u0080-\u024f]|[\u0300-\u036f])+|\p{sc=Cyrillic}+|\p{sc=Greek}+|\p{sc=Hebrew}+|\p{scx=Arabic}+)$/u;
 
 /** A few GBK words are valid UTF-8 by accident: 郑伟 reads as a Hebrew accent and a Greek letter. */
-const isAccidentalUtf8 = (text: string): boolean =>
-  !/[\u0800-\uffff]/.test(text) &&
-  (text.slice(0, sampleLength).match(nonAsciiRun) ?? []).some((run) => !oneScript.test(run));
-
-/** UTF-16 without a mark shows in the zero bytes of its separators and line ends. */
-const unmarkedUtf16 = (bytes: Uint8Array): string | undefined => {
-  const head = bytes.subarray(0, 4_000);
-  const zeros = (parity: number): number => head.filter((byte, i) => byte === 0 && i % 2 === parity).length;
-  const [even, odd] = [zeros(0), zeros(1)];
-  return even + odd < 3 ? undefined : odd > even ? 'utf-16le' : 'utf-16be';
+const isSoundUtf8 = (bytes: Buffer): boolean => {
+  const text = bytes.toString('utf8', 0, sampleBytes);
+  return (
+    isUtf8(bytes) &&
+    (/[\u0800-\uffff]/.test(text) || (text.match(/\P{ASCII}+/gu) ?? []).every((run) => oneScript.test(run)))
+  );
 };
 
-/** Returns the name of the encoding. */
-const detect = (bytes: Uint8Array): string | undefined => {
-  const wide = unmarkedUtf16(bytes);
-  if (wide !== undefined) {
-    const text = tryDecode(bytes, wide);
-    return text !== undefined && /[\r\n]/.test(text) ? wide : undefined;
-  }
-  const utf8 = tryDecode(bytes, 'utf-8');
-  if (utf8 !== undefined && !isAccidentalUtf8(utf8)) return 'utf-8';
-  const chinese = tryDecode(bytes, 'gb18030');
-  if (chinese === undefined || !looksChinese(chinese)) return utf8 === undefined ? undefined : 'utf-8';
-  return utf8 === undefined && !isDamagedUtf8(bytes) ? 'gb18030' : undefined;
+/** The detector would take a few Chinese names among English headings for English, so it gets only these words. */
+const wordsBeyondAscii = (bytes: Buffer): Buffer => {
+  const text = bytes.toString('latin1');
+  const from = Math.max(0, text.search(/[\x80-\xff]/) - 20);
+  const words = text.slice(from, from + sampleBytes).split(/[^@-~\x80-\xff]+/);
+  return Buffer.from(words.filter((word) => /[\x80-\xff]/.test(word)).join(' '), 'latin1');
 };
+
+/** By the detector's names. It also knows the others, so that a file in one of them is refused and not read as GBK. */
+const accepted = new Map([
+  ['GB18030', 'gb18030'],
+  ['utf-16-le', 'utf-16le'],
+  ['utf-16-be', 'utf-16be'],
+]);
+const detectEncodings = [...accepted.keys(), 'big5', 'windows-1252', 'windows-1251', 'cp932'];
+
+/** UTF-8, UTF-16 or GBK. Undefined for any other encoding, and where the bytes fit two. */
+export const detectEncoding = (given: Uint8Array): string | undefined => {
+  const bytes = Buffer.from(given.buffer, given.byteOffset, given.length);
+  const isWide = bytes.subarray(0, 4_000).includes(0);
+  if (!isWide && isUtf8(bytes)) return isSoundUtf8(bytes) ? 'utf-8' : undefined;
+  const sample = isWide ? bytes : wordsBeyondAscii(bytes);
+  // UTF-8 with a few damaged bytes is often valid GBK too.
+  const text = sample.toString();
+  if (!isWide && text.split(/\p{sc=Han}/u).length > text.split('\uFFFD').length) return undefined;
+  return accepted.get(detect(sample, { detectEncodings }).encoding ?? '');
+};
+
+const gbk = new TextDecoder('gb18030');
+
+/**
+ * The output or log of programs, some of which write UTF-8 and others GBK. ASCII always stays as it is, so a stray byte
+ * cannot hide the start of a secret from its masking.
+ */
+export const decodeOutput = (bytes: Buffer): string =>
+  isUtf8(bytes)
+    ? bytes.toString()
+    : bytes.toString('latin1').replaceAll(/[\x80-\xff]+/g, (run) => {
+        const own = Buffer.from(run, 'latin1');
+        return isSoundUtf8(own) ? own.toString() : gbk.decode(own);
+      });
 
 const undecodable = (bytes: Uint8Array, known: string | undefined): TableError => {
   const nul = bytes.indexOf(0);
-  if (nul !== -1 && unmarkedUtf16(bytes) === undefined && !known?.startsWith('utf-16'))
+  if (nul !== -1 && !known?.startsWith('utf-16'))
     return new TableError(
       'encoding',
       msg('table.nul'),
@@ -128,11 +120,9 @@ const undecodable = (bytes: Uint8Array, known: string | undefined): TableError =
   );
 };
 
-export const isGbk = (bytes: Uint8Array): boolean => detect(bytes) === 'gb18030';
-
 /** Detects UTF-8, UTF-16 and GBK. @throws TableError `encoding`, which names the option that settles it. */
 export const encodingOf = (bytes: Uint8Array): string => {
-  const found = detect(bytes);
+  const found = detectEncoding(bytes);
   if (found === undefined) throw undecodable(bytes, undefined);
   return found;
 };

@@ -1,9 +1,30 @@
 /** A file's cells, before its header is known. */
+import { setImmediate } from 'node:timers/promises';
 import type { BilingualMessage } from './error.ts';
 import type { Cell } from './workbook/cell.ts';
 
 /** `line` counts from 1: where a CSV record begins, or the row number of a sheet. */
-export type GridRow = { line: number; cells: readonly (string | Cell | undefined)[] };
+export type GridRow = {
+  line: number;
+  cells: readonly (string | Cell | undefined)[];
+  /** Of a CSV record, with the empty fields at its end, which `cells` leaves out. */
+  width?: number;
+};
+
+const cellsPerTurn = 20_000;
+
+/** Yields the rows in parts, and lets other requests run between them. */
+export async function* inTurns(rows: readonly GridRow[]): AsyncGenerator<GridRow[]> {
+  let [from, cells] = [0, 0];
+  for (const [i, row] of rows.entries()) {
+    cells += row.cells.length;
+    if (cells < cellsPerTurn) continue;
+    yield rows.slice(from, i + 1);
+    [from, cells] = [i + 1, 0];
+    await setImmediate();
+  }
+  yield rows.slice(from);
+}
 
 /** Something in the file that was not read. */
 export type Note = BilingualMessage & { code: 'sheet' | 'column' | 'row' };

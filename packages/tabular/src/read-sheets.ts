@@ -60,7 +60,7 @@ export const openSheets = async <C extends string>(
     };
   };
   if (!isZip(bytes) && !isCompoundFile(bytes)) {
-    const rows = csvRows(decodeText(bytes, options.encoding), score, limit);
+    const rows = await csvRows(decodeText(bytes, options.encoding), score, limit);
     return { sheets: [open({ rows, notes: [] })], notes: [] };
   }
   if (options.sheet !== undefined)

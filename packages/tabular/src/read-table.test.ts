@@ -89,7 +89,7 @@ test.each<[string, string | Uint8Array, RegExp]>([
   [
     'a formula without a result',
     xlsxOf({ sheets: { s: `${sheetOf([['id']])}<row r="2"><c r="A2"><f>1</f></c></row>` } }),
-    /A2 .* without a saved result/,
+    /A2 have not been calculated/,
   ],
   ['only a hidden sheet', xlsxOf({ sheets: { s: sheetOf([['id'], ['1']]) }, hidden: ['s'] }), /--sheet/],
 ])('%s is refused with its cause', (_, file, message) => expect(read(file)).rejects.toThrow(message));
@@ -138,3 +138,46 @@ test('a cut number is noted once where the importer can do without it', async ()
     expect.stringMatching(/^Line 2: 姓名: 6\.22202E\+18 has lost digits/),
   ]);
 });
+
+test('a space in the last column is nothing, and a value there is named', async () => {
+  const withLast = (text) =>
+    xlsxOf({
+      sheets: {
+        s: sheetOf([['id'], ['1']]).replace('</row>', `<c r="XFD1" t="str"><v>${text}</v></c></row>`),
+      },
+    });
+  expect(await valuesOf(withLast(' '))).toEqual([{ id: '1' }]);
+  await expect(read(withLast('x'))).rejects.toThrow('XFD1');
+});
+
+test('a merged cell applies to its visible rows, although its own is hidden', async () => {
+  const rows = sheetOf([['id', 'name'], ['1', '张三'], ['2']]).replace('r="2"', 'r="2" hidden="1"');
+  const file = xlsxOf({ sheets: { s: rows }, layout: '<mergeCell ref="B2:B3"/>' });
+  expect(await valuesOf(file)).toEqual([{ id: '2', name: '张三' }]);
+});
+
+test('other work runs while a padded CSV file is read', async () => {
+  let turns = 0;
+  const reading = read(['id', '1', '2'].map((id) => id + ','.repeat(100_000)).join('\n'));
+  let isDone = false;
+  void reading.finally(() => (isDone = true));
+  for (; !isDone; turns += 1) await new Promise(setImmediate);
+  expect([(await reading).rows.length, turns > 5]).toEqual([2, true]);
+});
+
+test.each(['张伟', '王芳', '李娜', '陈静'])(
+  'the GBK name %s among English headings needs no option',
+  async (name) => {
+    const gbk = {
+      张伟: '\xd5\xc5\xce\xb0',
+      王芳: '\xcd\xf5\xb7\xbc',
+      李娜: '\xc0\xee\xc4\xc8',
+      陈静: '\xb3\xc2\xbe\xb2',
+    };
+    const file = Buffer.from(
+      `id,name,email\r\nzhang,${gbk[name]},zhang@example.com\r\nli,\xc0\xee\xcb\xc4,li@example.com`,
+      'latin1',
+    );
+    expect((await valuesOf(file))[0].name).toBe(name);
+  },
+);

@@ -2,26 +2,29 @@
  * Reads a CSV or Excel file that a person has prepared. Finds the header, maps headings to the caller's columns, and
  * reports everything that it leaves out.
  */
+
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
-import {
-  cellReference,
-  cellText,
-  cutNumberMessage,
-  errorCellMessage,
-  isCutNumber,
-  isErrorText,
-  type ReadAs,
-} from './cell-text.ts';
+import { cellText } from './cell-text.ts';
 import { checkSingle, columnFinder, type Headings, listHeadings } from './columns.ts';
 import { csvRows } from './csv.ts';
 import { dateOrders } from './dates.ts';
 import { decodeText } from './decode.ts';
-import { inSheet, type Place, placed, TableError } from './error.ts';
-import { type Grid, type GridRow, type HeaderScore, headerSearchRows, type Note, someOf } from './grid.ts';
+import { inSheet, type Place, TableError } from './error.ts';
+import {
+  type Grid,
+  type GridRow,
+  type HeaderScore,
+  headerSearchRows,
+  inTurns,
+  type Note,
+  someOf,
+} from './grid.ts';
+import { type BodyOptions, readBody, type TableRow } from './read-body.ts';
 import { isFootnote, isTotalIn } from './summary-rows.ts';
 import { isCompoundFile, isZip } from './workbook/open.ts';
+import { columnLetters } from './workbook/sheet.ts';
 import { visibleGrid } from './workbook/visible-grid.ts';
 
 /** The query parameters that the error messages name. `dateOrder` is for `parseDateTime`. */
@@ -31,27 +34,15 @@ export const fileOptions = {
   dateOrder: z.enum(dateOrders).optional(),
 };
 
-export type TableOptions<C extends string> = {
+export type TableOptions<C extends string> = BodyOptions<C> & {
   /** The accepted headings of each column, besides its own name. */
   headings: Headings<C>;
-  required?: readonly NoInfer<C>[];
-  /** Date cells in these columns come as `YYYY-MM-DD HH:MM:SS` (or one half of it) instead of as displayed. */
-  dateColumns?: readonly NoInfer<C>[];
-  /** Numbers in these columns are not rounded by their format. */
-  amountColumns?: readonly NoInfer<C>[];
-  /** An error value such as #REF! in these columns comes as text, instead of refusing the file. */
-  lenientColumns?: readonly NoInfer<C>[];
-  /** A number that has lost digits in these columns is only noted, instead of refusing the file. */
-  mayLoseDigits?: readonly NoInfer<C>[];
   /** Reassigns columns whose meaning depends on the others. Undefined leaves one out. */
   settle?: (columns: (NoInfer<C> | undefined)[]) => (NoInfer<C> | undefined)[];
   maxRows: number;
   encoding?: string | undefined;
   sheet?: string | undefined;
 };
-
-/** Values are trimmed. An empty cell is `''`; a column that the file lacks is absent. */
-export type TableRow<C extends string> = { line: number; values: Partial<Record<C, string>> };
 
 export type Table<C extends string> = {
   header: { line: number; columns: C[] };
@@ -87,10 +78,11 @@ const mapHeader = <C extends string>(
     const column = known[i];
     const isHidden = hiddenColumns?.has(i) && !required.some((one) => one === column);
     if (heading === '' || (column !== undefined && !isHidden)) return column;
-    notes.push({
-      code: 'column',
-      ...withZh(msg(isHidden ? 'table.hiddenColumn' : 'table.unknownColumn', { heading })),
-    });
+    const isRepeated = !isHidden && columnOf(heading) !== undefined && known.includes(columnOf(heading));
+    const message = isRepeated
+      ? msg('table.repeatedColumn', { letter: columnLetters(i), name: heading })
+      : msg(isHidden ? 'table.hiddenColumn' : 'table.unknownColumn', { heading });
+    notes.push({ code: 'column', ...withZh(message) });
     return undefined;
   });
   for (const [column, positions] of Map.groupBy(columns.keys(), (i) => columns[i]))
@@ -150,41 +142,16 @@ export const tooManyRows = (maxRows: number): TableError => {
 /** Titles, totals and repeated headers do not count towards `maxRows`, up to this many. */
 export const spareRows = 2_000;
 
-/** Returns a function that reads one cell below the header. It adds to the grid's notes. */
-const cellReader = <C extends string>(header: GridRow, { notes }: Grid, options: TableOptions<C>) => {
-  const headings = textsOf(header);
-  const noted = new Set<C>();
-  const readAs = (column: C): ReadAs => {
-    if (options.amountColumns?.includes(column)) return 'amount';
-    return options.dateColumns?.includes(column) ? 'date' : 'displayed';
-  };
-  return ({ line, cells }: GridRow, position: number, column: C): string => {
-    const [cell, heading = ''] = [cells[position], headings[position]];
-    const text = cellText(cell, readAs(column));
-    const isError = (typeof cell === 'object' && cell.kind === 'error') || isErrorText(text);
-    if (isError && !options.lenientColumns?.includes(column))
-      throw new TableError('cellError', errorCellMessage(text, cellReference(position, line), heading), line);
-    if (isCutNumber(text) && readAs(column) !== 'amount' && !noted.has(column)) {
-      const cause = placed({ heading }, cutNumberMessage(text));
-      if (!options.mayLoseDigits?.includes(column)) throw new TableError('rounded', cause, line);
-      noted.add(column);
-      notes.push({ code: 'row', ...withZh(msg('table.atLine', { line, cause })) });
-    }
-    return text;
-  };
-};
+/** `positions`: the column at each position of the header. `struck`: see `readBody`. */
+type MappedTable<C extends string> = Table<C> & { positions: (C | undefined)[]; struck: string[] };
 
-/** `positions`: the column at each position of the header. */
-type MappedTable<C extends string> = Table<C> & { positions: (C | undefined)[] };
-
-const mapGrid = <C extends string>(
+const mapGrid = async <C extends string>(
   grid: Grid,
   sheet: string | undefined,
   options: TableOptions<C>,
-): MappedTable<C> => {
+): Promise<MappedTable<C>> => {
   const { maxRows } = options;
   const columnOf = columnFinder(options.headings);
-  const isWorkbook = grid.sheet !== undefined;
   if (grid.rows.length >= maxRows + spareRows) throw tooManyRows(maxRows);
 
   const at = headerIndex(grid, scoreBy(columnOf));
@@ -195,32 +162,23 @@ const mapGrid = <C extends string>(
 
   const headings = textsOf(header);
   const headerText = headings.join('\0');
-  const {
-    body = [],
-    total = [],
-    other = [],
-  } = Object.groupBy(grid.rows.slice(at + 1), (row) => {
-    const texts = textsOf(row);
-    if (isTotalIn(texts, (i) => columns[i] !== undefined)) return 'total';
-    return isFootnote(texts) || texts.join('\0') === headerText ? 'other' : 'body';
-  });
+  const [body, total, other]: [GridRow[], GridRow[], GridRow[]] = [[], [], []];
+  for await (const turn of inTurns(grid.rows.slice(at + 1)))
+    for (const row of turn) {
+      const texts = textsOf(row);
+      if (isTotalIn(texts, (i) => columns[i] !== undefined)) total.push(row);
+      else (isFootnote(texts) || texts.join('\0') === headerText ? other : body).push(row);
+    }
   if (body.length > maxRows) throw tooManyRows(maxRows);
   if (body.length === 0) throw new TableError('empty', msg('table.noRows'));
   checkUnheaded(header, body, grid.notes);
 
-  const readCell = cellReader(header, grid, options);
-  const rows = body.map((row): TableRow<C> => {
-    const values: TableRow<C>['values'] = {};
-    columns.forEach((column, i) => {
-      // A CSV record that ends early, as in a truncated file, says nothing about its remaining columns.
-      if (column !== undefined && (isWorkbook || i < row.cells.length))
-        values[column] = readCell(row, i, column);
-    });
-    return { line: row.line, values };
-  });
+  const title = grid.rows.slice(0, at).flatMap(textsOf).join(' ');
+  const { rows, struck } = await readBody(body, { columns, headings, title }, grid, options);
   return {
     header: { line: header.line, columns: columns.filter((column) => column !== undefined) },
     positions: columns,
+    struck,
     placeOf: (column) => ({ sheet, heading: headings.find((_, i) => columns[i] === column) }),
     rows,
     notes: [
@@ -233,9 +191,13 @@ const mapGrid = <C extends string>(
 };
 
 /** @throws TableError, which names the sheet if the workbook has several. */
-export const tableOf = <C extends string>(grid: Grid, options: TableOptions<C>): MappedTable<C> => {
+export const tableOf = <C extends string>(grid: Grid, options: TableOptions<C>): Promise<MappedTable<C>> => {
   const sheet = grid.hasOtherSheets ? grid.sheet : undefined;
-  return inSheet(sheet, () => mapGrid(grid, sheet, options));
+  return mapGrid(grid, sheet, options).catch((error: unknown) =>
+    inSheet(sheet, () => {
+      throw error;
+    }),
+  );
 };
 
 /** @throws TableError with the cause, and the option that settles it where there is one. */
@@ -248,6 +210,6 @@ export const readTable = async <C extends string>(
   const grid: Grid =
     isZip(bytes) || isCompoundFile(bytes)
       ? await visibleGrid(bytes, options.sheet, score, limit)
-      : { rows: csvRows(decodeText(bytes, options.encoding), score, limit), notes: [] };
+      : { rows: await csvRows(decodeText(bytes, options.encoding), score, limit), notes: [] };
   return tableOf(grid, options);
 };

@@ -56,6 +56,16 @@ export const findHeader = (
   return { ...(header !== first[0] && { skip: header.number - 1 }), ...(headerRows > 1 && { headerRows }) };
 };
 
+/** The text above the lowest row of the header, which may state a unit. */
+export const titleOf = (
+  first: readonly NumberedRow[],
+  { skip = 0, headerRows = 1 }: { skip?: number | undefined; headerRows?: number | undefined },
+): string =>
+  first
+    .filter(({ number }) => number < skip + headerRows)
+    .flatMap(({ cells }) => filled(cells))
+    .join(' ');
+
 /** A column is named by its lowest heading. Where that is ambiguous, its groups come first: `期末_数量`. */
 export const joinHeader = (rows: readonly Cells[]): (string | null)[] => {
   const paths: string[][] = [];

@@ -75,8 +75,9 @@ const signature =
 
 /** A line below a report, such as `制表人：张三`. Stricter than `isFootnote`: `*ST 医疗` and `Printed labels` can be data. */
 export const isReportFooter = (cells: Cells): boolean => {
-  const [first = '', ...rest] = filled(cells);
+  const first = normalized(cells.find((cell) => cell?.trim()) ?? null);
   if (!footnote.test(first) && !signature.test(first)) return false;
+  const rest = filled(cells).slice(1);
   if (rest.some((text) => /^-?[\d.,]+$/.test(text))) return false;
   if (/^[^#*/]+:|^制表人$/.test(first)) return true;
   return rest.length === 0 && /^(?:[#*] |\/\/|end of |[^#*].*\d|\d)/i.test(first);

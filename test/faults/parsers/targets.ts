@@ -16,7 +16,7 @@ type Target = (bytes: Uint8Array) => unknown;
 const importSheet: Target = async (bytes) => {
   const headings = { name: ['客户名称'], from: ['开始日期'], fee: ['年费'] };
   const options = { headings, dateColumns: ['from'], amountColumns: ['fee'], maxRows: 50_000 };
-  for (const { grid } of (await openSheets(bytes, options)).sheets) tableOf(grid, options);
+  for (const { grid } of (await openSheets(bytes, options)).sheets) await tableOf(grid, options);
 };
 
 const migrate =

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { pipeline, Readable, type Transform } from 'node:stream';
 import { createBrotliDecompress, createInflateRaw, createUnzip, createZstdDecompress } from 'node:zlib';
+import { byteOrderMark } from '@perennial/tabular/decode';
 
 /** Applies before and after each decompression. */
 const maxBytes = 1_000_000;
@@ -31,11 +32,9 @@ const decompressor = (encoding: string, bytes: Buffer): Transform => {
   return encoding === 'deflate' && (bytes.readUInt8() & 0x0f) !== 8 ? createInflateRaw() : createUnzip();
 };
 
-const byteOrderMarks: Record<string, string> = { efbb: 'utf-8', fffe: 'utf-16le', feff: 'utf-16be' };
-
 const decode = (bytes: Buffer, contentType = ''): string => {
   const charset =
-    byteOrderMarks[bytes.toString('hex', 0, 2)] ??
+    byteOrderMark(bytes)?.encoding ??
     /charset\s*=\s*["']?([\w-]+)/i.exec(contentType)?.[1] ??
     /<(?:meta[^>]+charset|\?xml[^>]+encoding)\s*=\s*["']?(?!utf-16)([\w-]+)/i.exec(
       bytes.toString('latin1', 0, 4_096),

@@ -11,12 +11,16 @@ export type Money = { amount: number; currency: string };
 export type MoneyUnit = { currency: string; scale: number };
 
 const currencyWords: [RegExp, string][] = [
+  [/日元|JP[¥￥]|円/i, 'JPY'],
   [/人民币|RMB|CN¥|[¥￥]/i, 'CNY'],
-  [/港[币元]|HK\$/i, 'HKD'],
+  [/港[币元幣]|HK\$/i, 'HKD'],
+  [/新?台[币幣]|NT\$/i, 'TWD'],
+  [/新加坡元|新币|(?<![a-z])SG?\$/i, 'SGD'],
+  [/澳元|(?<![a-z])AU?\$/i, 'AUD'],
+  [/加元|(?<![a-z])CA?\$/i, 'CAD'],
   [/美[元金]|(US)?\$/i, 'USD'],
   [/欧元|€/, 'EUR'],
   [/英镑|£/, 'GBP'],
-  [/日元/, 'JPY'],
 ];
 
 /** The currency that a text names, and the text without it. */

@@ -1,19 +1,31 @@
 /** Streams the rows of a CSV or Excel file that is too large for `readTable`. A row that cannot be read fails alone. */
+
 import { open, readFile, stat } from 'node:fs/promises';
+import { setImmediate } from 'node:timers/promises';
 import { type Message, msg } from '@perennial/messages/message';
-import { cellText } from '../cell-text.ts';
-import { declaredSeparator, separatorCandidates } from '../csv.ts';
+import { cellReference, cellText } from '../cell-text.ts';
+import { declaredSeparator, refuseMarkup, separatorCandidates } from '../csv.ts';
 import { decodeText } from '../decode.ts';
+import { doubtMessage } from '../doubts.ts';
 import { TableError } from '../error.ts';
 import { headerSearchRows, someOf } from '../grid.ts';
+import { readCell } from '../read-cell.ts';
 import { isFootnote, isTotalRow } from '../summary-rows.ts';
 import { uploadLimits } from '../workbook/archive.ts';
 import { isCompoundFile, isZip, openWorkbook } from '../workbook/open.ts';
+import type { SheetRow } from '../workbook/sheet.ts';
 import { csvSplitter } from './csv-records.ts';
 import { openTextFile } from './text-file.ts';
 
 /** Cells are trimmed, and Excel's dates are `YYYY-MM-DD HH:MM:SS`. `progress` goes from 0 to 1, or stays 0 if unknown. */
-export type FileRow = { line: number; progress: number; cells: string[]; fault?: Message };
+export type FileRow = {
+  line: number;
+  progress: number;
+  cells: string[];
+  /** The cells for a column of dates, where they differ: a serial number depends on the workbook's date system. */
+  dates?: string[];
+  fault?: Message;
+};
 
 export type TableFile = {
   header: { line: number; headings: string[] };
@@ -44,13 +56,20 @@ const workbookLimits = { ...uploadLimits, totalBytes: 2_000_000_000 };
 /** A path, or the bytes of an upload. */
 export type TableSource = string | Uint8Array;
 
+/** Other requests run between two pieces. */
+const pieceLength = 65_536;
+
 const uploadedText = (bytes: Uint8Array, encoding: string | undefined) => {
   const text = decodeText(bytes, encoding);
   return {
     damaged: false,
     encoding: '',
     async *pieces() {
-      yield { text, bytes: bytes.length };
+      for (let at = 0; at < text.length; at += pieceLength) {
+        const end = Math.min(at + pieceLength, text.length);
+        yield { text: text.slice(at, end), bytes: (bytes.length * end) / text.length };
+        await setImmediate();
+      }
     },
   };
 };
@@ -60,8 +79,10 @@ const csvSources = async (input: TableSource, encoding: string | undefined): Pro
     typeof input === 'string' ? await openTextFile(input, encoding) : uploadedText(input, encoding);
   const size = typeof input === 'string' ? (await stat(input)).size : input.length;
   const head = file.pieces();
-  const declared = declaredSeparator(/^[^\r\n]*/.exec((await head.next()).value?.text ?? '')?.[0] ?? '');
+  const start = (await head.next()).value?.text ?? '';
   await head.return(undefined);
+  refuseMarkup(start);
+  const declared = declaredSeparator(/^[^\r\n]*/.exec(start)?.[0] ?? '');
   async function* rows(separators: readonly string[]): AsyncGenerator<FileRow> {
     const split = csvSplitter(separators);
     const rowsIn = (text: string, bytes: number, isLast: boolean): FileRow[] =>
@@ -80,6 +101,24 @@ const csvSources = async (input: TableSource, encoding: string | undefined): Pro
     notes: [],
     isCsv: true,
   }));
+};
+
+/** A row that is struck through as a whole is a fault: only its author knows whether it still counts. */
+const readRow = (line: number, cells: SheetRow['cells']): Pick<FileRow, 'cells' | 'dates' | 'fault'> => {
+  const seen = Array.from(cells, (cell) => readCell(cell, cell?.kind === 'date' ? 'date' : 'displayed'));
+  const filled = seen.flatMap(({ text, doubt }, i) =>
+    text === '' ? [] : { place: cellReference(i, line), line, cell: cells[i], doubt },
+  );
+  const unread = filled.filter(({ doubt }) => doubt === 'font');
+  const isStruck = filled.length > 0 && filled.every(({ cell }) => cell?.isStruck);
+  return {
+    cells: seen.map(({ text }) => text),
+    ...(cells.some((cell) => cell?.since1904) && {
+      dates: Array.from(cells, (cell) => readCell(cell, 'date').text),
+    }),
+    ...(unread.length > 0 && { fault: doubtMessage('font', unread) }),
+    ...(isStruck && { fault: doubtMessage('struck', filled.slice(0, 1)) }),
+  };
 };
 
 const sheetSources = async (input: TableSource, wanted: string | undefined): Promise<Source[]> => {
@@ -109,7 +148,7 @@ const sheetSources = async (input: TableSource, wanted: string | undefined): Pro
           const row = {
             line: number,
             progress: number > layout.lastRow ? 0 : number / layout.lastRow,
-            cells: Array.from(cells, (cell) => cellText(cell, 'date')),
+            ...readRow(number, cells),
           };
           if (row.cells.some((cell) => cell !== '')) yield row;
         }

@@ -6,7 +6,7 @@ import yauzl from 'yauzl';
 import { TableError } from '../error.ts';
 
 export type ArchiveLimits = {
-  /** Of all parts together, inflated. */
+  /** Of all parts together, inflated. A sheet's empty cells and rows count a fifth. */
   totalBytes: number;
   /** Inflated size to packed size, for a part larger than `ratioFromBytes`. */
   ratio: number;
@@ -43,6 +43,17 @@ const damaged = (cause: unknown): TableError =>
     ? cause
     : unreadable(msg('table.damaged', { detail: cause instanceof Error ? cause.message : String(cause) }));
 
+const tooLarge = ({ totalBytes }: ArchiveLimits): TableError =>
+  unreadable(msg('table.unpacksTooLarge', { megabytes: Math.round(totalBytes / 1_000_000) }));
+
+const isSheet = (part: string): boolean => /worksheets\/[^/]+$/i.test(part);
+
+/** Formatting a column down to the last row writes a million of these. The next one names its own place. */
+const withoutEmptyCells = (xml: string): string =>
+  xml
+    .replaceAll(/<c r="\w+" s="\d+" ?(?:\/>|><\/c>)(?=<c r=|<\/row>)/g, '')
+    .replaceAll(/<row r="[^<>]{1,300}(?:\/>|><\/row>)(?=<row r=)/g, '');
+
 /** The declared sizes can be trusted: yauzl fails a stream that inflates to any other size. */
 const listEntries = async (zip: yauzl.ZipFile, limits: ArchiveLimits): Promise<Map<string, yauzl.Entry>> => {
   if (zip.entryCount > limits.entries)
@@ -52,9 +63,8 @@ const listEntries = async (zip: yauzl.ZipFile, limits: ArchiveLimits): Promise<M
   for await (const entry of zip.eachEntry()) {
     const { fileName, uncompressedSize, compressedSize } = entry;
     if (entry.isEncrypted()) throw unreadable(msg('table.password'));
-    total += uncompressedSize;
-    const megabytes = Math.round(limits.totalBytes / 1_000_000);
-    if (total > limits.totalBytes) throw unreadable(msg('table.unpacksTooLarge', { megabytes }));
+    total += isSheet(fileName) ? uncompressedSize / 5 : uncompressedSize;
+    if (total > limits.totalBytes) throw tooLarge(limits);
     if (uncompressedSize > limits.ratioFromBytes && uncompressedSize > limits.ratio * compressedSize)
       throw unreadable(msg('table.packedTooTightly', { fileName, ratio: limits.ratio }));
     entries.set(fileName.toLowerCase(), entry);
@@ -73,6 +83,8 @@ export const openArchive = async (bytes: Uint8Array, limits: ArchiveLimits): Pro
     .fromBufferPromise(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length))
     .catch(fail);
   const entries = await listEntries(zip, limits).catch(fail);
+  /** The most that has been parsed of each part. */
+  const parsed = new Map<string, number>();
   async function* stream(part: string, { open, text, close }: XmlHandler): AsyncGenerator<void> {
     const entry = entries.get(part.toLowerCase());
     if (entry === undefined) return;
@@ -95,8 +107,13 @@ export const openArchive = async (bytes: Uint8Array, limits: ArchiveLimits): Pro
     );
     try {
       const decoder = new TextDecoder('utf-8', { fatal: true });
+      let length = 0;
       for await (const chunk of await zip.openReadStreamPromise(entry)) {
-        parser.write(decoder.decode(chunk, { stream: true }));
+        const xml = withoutEmptyCells(decoder.decode(chunk, { stream: true }));
+        length += xml.length;
+        parsed.set(part, Math.max(length, parsed.get(part) ?? 0));
+        if ([...parsed.values()].reduce((sum, one) => sum + one) > limits.totalBytes) throw tooLarge(limits);
+        parser.write(xml);
         yield;
       }
       if (depth !== 0) throw new Error(`${part} is cut off`);

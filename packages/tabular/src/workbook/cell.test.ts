@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { dateText, numberText } from './cell.ts';
+import { dateText, displayedText, numberText } from './cell.ts';
 
 test.each([
   ['1.1000000000000001', '1.1'],
@@ -13,6 +13,9 @@ test.each([
   ['42', '42'],
   ['1.10', '1.10'],
 ])('the number %s is %s', (text, expected) => expect(numberText(text)).toBe(expected));
+
+test('a duration is the same in both date systems', () =>
+  expect(displayedText({ kind: 'date', value: '1.5', format: '[h]:mm', since1904: true })).toBe('36:00'));
 
 test('no number becomes another', () => {
   fc.assert(
@@ -33,7 +36,8 @@ test.each<[string, boolean, string]>([
   ['46110.5000014', false, '2026-03-29 12:00:00.121'],
   ['46109.999999999', false, '2026-03-29'],
   ['0.75', false, '18:00:00'],
-  ['0', true, '1904-01-01'],
+  ['0.375', true, '09:00:00'],
+  ['1', true, '1904-01-02'],
   ['-1', false, '-1'],
 ])('day %s (since 1904: %s) is %s', (serial, since1904, expected) =>
   expect(dateText(serial, since1904)).toBe(expected),

@@ -1,17 +1,26 @@
 /** A cell as text: either the stored value at full precision, or what Excel displays. */
 
 import { dayMs } from '@perennial/domain/calendar/dates';
-import { format, isValidFormat } from 'numfmt';
+import { format, getFormatDateInfo, isValidFormat } from 'numfmt';
 
-export type Cell =
-  /** `error`: `#N/A` and the like, or a formula that was saved without its result. */
-  | { kind: 'text' | 'error'; value: string }
-  /** `format` is absent for General. */
-  | { kind: 'number'; value: string; format?: string }
-  /** `format` is absent for built-in formats, which depend on the reader's country. */
-  | { kind: 'date'; value: string; format?: string; since1904: boolean };
+export type Cell = {
+  /** `error`: `#N/A` and the like, or a formula that has not been calculated. */
+  kind: 'text' | 'error' | 'number' | 'date';
+  value: string;
+  /** Absent for General, and for built-in date formats, which depend on the reader's country. */
+  format?: string;
+  since1904?: true;
+  isStruck?: true;
+  /** The symbol font in which `value` shows a picture that is not known. */
+  unreadFont?: string;
+  /** The range, such as `E2:E3`, of a cell that is merged over rows. Set by `visibleGrid`. */
+  merged?: string;
+};
 
-/** The value of an `error` cell whose formula was saved without its result. */
+/** The days between the first days of the two date systems. */
+export const daysTo1904 = 1_462;
+
+/** The value of an `error` cell whose formula has not been calculated. */
 export const uncalculated = 'a formula without a saved result';
 
 /** Expands an exponent: `1.5E-7` becomes `0.00000015`. */
@@ -41,7 +50,7 @@ export const numberText = (text: string): string => {
 const pad = (n: number, width = 2): string => String(n).padStart(width, '0');
 
 /** `text`: days since 1899-12-31, counting a 29 February 1900 as Excel does, or since 1904-01-01 in old Mac files. */
-export const dateText = (text: string, since1904: boolean): string => {
+export const dateText = (text: string, since1904 = false): string => {
   const serial = Number(text);
   if (!Number.isFinite(serial) || serial < 0) return text;
   const ms = Math.round((serial % 1) * dayMs);
@@ -49,7 +58,7 @@ export const dateText = (text: string, since1904: boolean): string => {
   const rest = ms % dayMs;
   const thousandths = rest % 1_000 === 0 ? '' : `.${pad(rest % 1_000, 3)}`;
   const clock = `${pad(Math.floor(rest / 3_600_000))}:${pad(Math.floor(rest / 60_000) % 60)}:${pad(Math.floor(rest / 1_000) % 60)}${thousandths}`;
-  if (day === 0 && !since1904) return clock;
+  if (day === 0) return clock;
   if (day === 60 && !since1904) return rest === 0 ? '1900-02-29' : `1900-02-29 ${clock}`;
   const epoch = since1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, day < 60 ? 31 : 30);
   const at = new Date(epoch + day * dayMs);
@@ -69,8 +78,14 @@ export const storedText = (cell: Cell): string => {
 };
 
 /** Rounded to the second: programs store 17:30 as anything from 17:29:59.997 to 17:30:00.003. */
-export const roundedDateText = ({ value, since1904 }: Cell & { kind: 'date' }): string =>
+export const roundedDateText = ({ value, since1904 }: Cell): string =>
   dateText(String(Math.round(Number(value) * 86_400) / 86_400), since1904);
+
+/** Times and durations are the same in both date systems. */
+const showsDay = (pattern: string): boolean => {
+  const { year, month, day } = getFormatDateInfo(pattern);
+  return year || month || day;
+};
 
 /** What the user sees: `12.10`, `00123`. A long number keeps its digits where Excel would show `1.38E+10`. */
 export const displayedText = (cell: Cell): string => {
@@ -78,20 +93,9 @@ export const displayedText = (cell: Cell): string => {
   const number = Number(cell.value);
   if (!Number.isFinite(number)) return cell.value;
   if (cell.format !== undefined && isValidFormat(cell.format))
-    return format(cell.format, cell.kind === 'date' && cell.since1904 ? number + 1_462 : number);
+    return format(cell.format, cell.since1904 && showsDay(cell.format) ? number + daysTo1904 : number);
   if (cell.kind === 'date') return roundedDateText(cell);
   return Number.isInteger(number) ? numberText(cell.value) : plain(String(Number(number.toPrecision(15))));
-};
-
-/** A sum of money with all of its digits, and the currency or unit that its format shows. */
-export const amountCellText = (cell: Cell): string => {
-  if (cell.kind !== 'number') return displayedText(cell);
-  const shown = displayedText(cell);
-  if (shown.includes('%')) return shown;
-  const digits = `${/[$€£]/.exec(shown)?.[0] ?? ''}${displayedText({ kind: 'number', value: cell.value })}`;
-  if (!shown.includes('万')) return digits;
-  // `0!.0,"万"` shows a stored 120000 as 12.0万, while `0"万"` only labels a stored 12.
-  return `${digits}${/[!\\"]\./.test(cell.format ?? '') ? '元' : '万'}`;
 };
 
 /** The displayed text of a number that its format pads with zeros, as `000000` does. Undefined for any other cell. */

@@ -84,3 +84,17 @@ test('a workbook with any one byte changed is read or refused, and never fails o
     expect(Array.isArray(outcome) || outcome instanceof TableError, `${at}: ${outcome}`).toBe(true);
   }
 });
+
+test('formatted cells without a value hardly count towards the limit of a sheet’s size', async () => {
+  const limits = { ...uploadLimits, totalBytes: 100_000 };
+  const count = async (cell) => {
+    const rows = Array.from(
+      { length: 5_000 },
+      (_, i) => `<row r="${i + 2}"><c r="A${i + 2}" s="1"${cell}</row>`,
+    );
+    const [sheet] = await openWorkbook(xlsxOf({ sheets: { s: sheetOf([['id']]) + rows.join('') } }), limits);
+    return (await Array.fromAsync(sheet.rows())).flat().length;
+  };
+  expect(await count('/>')).toBe(1);
+  await expect(count('><v>1</v></c>')).rejects.toThrow('unpacks to more than');
+});

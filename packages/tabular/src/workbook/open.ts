@@ -2,7 +2,8 @@
 
 import { msg } from '@perennial/messages/message';
 import { type Archive, type ArchiveLimits, openArchive, unreadable, uploadLimits } from './archive.ts';
-import { isTrue, type SheetLayout, type SheetRow, streamRows, unescapeText } from './sheet.ts';
+import { type Run, richTextReader } from './rich-text.ts';
+import { isTrue, type SheetLayout, type SheetRow, streamRows, type WorkbookContext } from './sheet.ts';
 import { readStyles } from './styles.ts';
 
 export type Sheet = {
@@ -12,25 +13,13 @@ export type Sheet = {
   rows: (layout?: SheetLayout) => AsyncGenerator<SheetRow[]>;
 };
 
-const sharedStrings = async (archive: Archive): Promise<string[]> => {
-  const strings: string[] = [];
-  let text = '';
-  let inText = false;
-  let inPhonetic = false;
+const sharedStrings = async (archive: Archive): Promise<(string | Run[])[]> => {
+  const strings: (string | Run[])[] = [];
+  const { open, text, close, take } = richTextReader();
   await archive.read('xl/sharedStrings.xml', {
-    open: (name) => {
-      if (name === 'si') text = '';
-      else if (name === 'rPh') inPhonetic = true;
-      else if (name === 't') inText = !inPhonetic;
-    },
-    text: (piece) => {
-      if (inText) text += piece;
-    },
-    close: (name) => {
-      if (name === 't') inText = false;
-      else if (name === 'rPh') inPhonetic = false;
-      else if (name === 'si') strings.push(unescapeText(text));
-    },
+    open,
+    text,
+    close: (name) => (name === 'si' ? void strings.push(take()) : close(name)),
   });
   return strings;
 };
@@ -65,11 +54,17 @@ export const openWorkbook = async (
   const archive = isZip(bytes) ? await openArchive(bytes, limits) : undefined;
   if (!archive?.has('xl/workbook.xml')) throw unreadable(msg('table.notXlsx'));
   const parts = await partsById(archive);
-  const book = { strings: await sharedStrings(archive), styles: await readStyles(archive), since1904: false };
+  const book: WorkbookContext = {
+    strings: await sharedStrings(archive),
+    styles: await readStyles(archive),
+    since1904: false,
+    isUncalculated: false,
+  };
   const sheets: Sheet[] = [];
   await archive.read('xl/workbook.xml', {
     open: (element, a) => {
       if (element === 'workbookPr') book.since1904 ||= isTrue(a.date1904);
+      if (element === 'calcPr') book.isUncalculated = isTrue(a.fullCalcOnLoad);
       if (element !== 'sheet') return;
       const name = a.name ?? '';
       const part = parts.get(Object.entries(a).find(([key]) => key.endsWith(':id'))?.[1] ?? '');

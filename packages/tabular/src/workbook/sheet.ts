@@ -2,7 +2,8 @@
 
 import { msg } from '@perennial/messages/message';
 import { type Archive, unreadable } from './archive.ts';
-import { type Cell, uncalculated } from './cell.ts';
+import { type Cell, displayedText, uncalculated } from './cell.ts';
+import { type Font, type Run, richTextReader, textCell, unescapeText } from './rich-text.ts';
 import type { Style } from './styles.ts';
 
 /** `number` counts from 1, as in Excel. `cells` has holes where cells are empty. */
@@ -18,15 +19,20 @@ export type SheetLayout = {
   lastRow?: number;
 };
 
-export type WorkbookContext = { strings: readonly string[]; styles: readonly Style[]; since1904: boolean };
+export type WorkbookContext = {
+  strings: readonly (string | readonly Run[])[];
+  styles: readonly Style[];
+  since1904: boolean;
+  /** The program that wrote it has left the formulas to be calculated on opening, so their stored results mean nothing. */
+  isUncalculated: boolean;
+};
 
 const maxColumns = 16_384;
 
-export const isTrue = (attribute: string | undefined): boolean => attribute === '1' || attribute === 'true';
+/** Wider sheets are no tables of ours, and each column costs memory in every row. */
+export const maxTableColumns = 1_000;
 
-/** Characters that XML cannot hold are written as `_x000D_`. */
-export const unescapeText = (text: string): string =>
-  text.replaceAll(/_x([0-9A-Fa-f]{4})_/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
+export const isTrue = (attribute: string | undefined): boolean => attribute === '1' || attribute === 'true';
 
 /** `AB7` is column 27. */
 const columnOf = (reference: string): number => {
@@ -42,20 +48,40 @@ export const columnLetters = (column: number): string =>
 
 type Pending = { type: string | undefined; style: number; value: string | undefined; hasFormula: boolean };
 
-const cellOf = ({ type, style, value, hasFormula }: Pending, book: WorkbookContext): Cell | undefined => {
+const numberCell = (value: string, { kind, format, font }: Style, since1904: boolean): Cell => {
+  const cell: Cell = { kind, value };
+  if (format !== undefined) cell.format = format;
+  if (since1904) cell.since1904 = true;
+  if (font?.isStruck) cell.isStruck = true;
+  return font?.symbols ? inSymbols(cell, font) : cell;
+};
+
+/** A format such as `"ü";;"û"` turns a number into a tick. */
+const inSymbols = (cell: Cell, font: Font): Cell => {
+  const shown = displayedText(cell);
+  const text = textCell(shown, font);
+  return text.value === shown && !text.unreadFont ? cell : text;
+};
+
+const cellOf = (
+  { type, style, value, hasFormula }: Pending,
+  inline: () => string | Run[],
+  book: WorkbookContext,
+): Cell | undefined => {
+  const own = book.styles[style] ?? { kind: 'number' };
+  if (hasFormula && book.isUncalculated) return { kind: 'error', value: uncalculated };
+  if (type === 'inlineStr' && value === undefined) return textCell(inline(), own.font);
   if (value !== undefined && (type === 'str' || type === 'inlineStr'))
-    return { kind: 'text', value: unescapeText(value) };
+    return textCell(unescapeText(value), own.font);
   if (!value) return hasFormula ? { kind: 'error', value: uncalculated } : undefined;
   if (type === 's') {
     const shared = book.strings[Number(value)];
     if (shared === undefined) throw unreadable(msg('table.stringMissing', { value }));
-    return { kind: 'text', value: shared };
+    return textCell(shared, own.font);
   }
-  if (type === 'b') return { kind: 'text', value: isTrue(value) ? 'TRUE' : 'FALSE' };
-  if (type === 'e' || type === 'd') return { kind: type === 'e' ? 'error' : 'text', value };
-  const { kind, format } = book.styles[style] ?? { kind: 'number' };
-  const formatted = format === undefined ? { value } : { value, format };
-  return kind === 'date' ? { kind, ...formatted, since1904: book.since1904 } : { kind, ...formatted };
+  if (type === 'e') return { kind: 'error', value };
+  if (type === 'b') return textCell(isTrue(value) ? 'TRUE' : 'FALSE', own.font);
+  return type === 'd' ? textCell(value, own.font) : numberCell(value, own, book.since1904);
 };
 
 /** Yields the rows that have a value, in batches. */
@@ -70,7 +96,7 @@ export async function* streamRows(
   let column = -1;
   let cell: Pending | undefined;
   let inValue = false;
-  let inPhonetic = false;
+  const inline = richTextReader();
   const chunks = archive.stream(part, {
     open: (name, a) => {
       if (name === 'c') {
@@ -78,16 +104,15 @@ export async function* streamRows(
         cell = { type: a.t, style: Number(a.s ?? 0), value: undefined, hasFormula: false };
       } else if (cell !== undefined) {
         if (name === 'f') cell.hasFormula = true;
-        else if (name === 'rPh') inPhonetic = true;
-        else if ((name === 'v' || name === 't') && !inPhonetic) {
+        else if (name === 'v') {
           inValue = true;
           cell.value ??= '';
-        }
+        } else inline.open(name, a);
       } else if (name === 'row') {
         row = { number: Number(a.r ?? row.number + 1), hidden: isTrue(a.hidden), cells: [] };
         column = -1;
       } else if (name === 'col' && isTrue(a.hidden))
-        for (let i = Math.max(1, Number(a.min)); i <= Math.min(Number(a.max), 1_000); i++)
+        for (let i = Math.max(1, Number(a.min)); i <= Math.min(Number(a.max), maxTableColumns); i++)
           layout?.hiddenColumns.add(i - 1);
       else if (name === 'dimension' && layout) layout.lastRow = Number(/\d+$/.exec(a.ref ?? '')?.[0] ?? 0);
       else if (name === 'mergeCell') {
@@ -103,15 +128,18 @@ export async function* streamRows(
     },
     text: (piece) => {
       if (inValue && cell !== undefined) cell.value += piece;
+      else inline.text(piece);
     },
     close: (name) => {
-      if (name === 'v' || name === 't') inValue = false;
-      else if (name === 'rPh') inPhonetic = false;
+      if (name === 'v') inValue = false;
       else if (name === 'c' && cell !== undefined) {
-        const value = cellOf(cell, book);
-        if (value !== undefined) row.cells[column] = value;
+        const value = cellOf(cell, inline.take, book);
+        // A stray space far to the right does not widen the sheet.
+        if (value !== undefined && (column < maxTableColumns || value.value.trim() !== ''))
+          row.cells[column] = value;
         cell = undefined;
       } else if (name === 'row' && row.cells.length > 0) batch.push(row);
+      else inline.close(name);
     },
   });
   for await (const _ of chunks) if (batch.length > 0) yield batch.splice(0);

@@ -2,39 +2,66 @@
 
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
+import { cellReference } from '../cell-text.ts';
 import { TableError } from '../error.ts';
 import { type Grid, type HeaderScore, headerSearchRows, type Note, someOf } from '../grid.ts';
 import { openWorkbook, type Sheet } from './open.ts';
-import type { SheetLayout, SheetRow } from './sheet.ts';
+import { maxTableColumns, type SheetLayout, type SheetRow } from './sheet.ts';
 
-/** Wider sheets are no tables of ours, and each column costs memory in every row. */
-const maxColumns = 1_000;
-
+/** Of hidden rows only the numbers are kept: a filter may hide a million. */
 const firstRows = async (sheet: Sheet, limit: number, layout?: SheetLayout) => {
   const visible: SheetRow[] = [];
-  const hidden: SheetRow[] = [];
+  const hidden: number[] = [];
   for await (const batch of sheet.rows(layout)) {
     for (const row of batch) {
-      if (row.cells.length > maxColumns)
-        throw new TableError('xlsx', msg('table.tooManyColumns', { max: maxColumns }), row.number);
-      if (row.cells.some((cell) => cell?.value.trim())) (row.hidden ? hidden : visible).push(row);
+      if (!row.cells.some((cell) => cell?.value.trim())) continue;
+      if (row.hidden) hidden.push(row.number);
+      else if (row.cells.length <= maxTableColumns) visible.push(row);
+      else {
+        const place = cellReference(row.cells.length - 1, row.number);
+        throw new TableError(
+          'xlsx',
+          msg('table.tooManyColumns', { place, max: maxTableColumns }),
+          row.number,
+        );
+      }
     }
     if (visible.length >= limit) break;
   }
   return { visible: visible.slice(0, limit), hidden };
 };
 
-/** A cell merged over several rows shows its value for each of them. */
-const fillMerged = (rows: SheetRow[], { merged }: SheetLayout): void => {
-  rows.sort((a, b) => a.number - b.number);
+const rowsNumbered = async (sheet: Sheet, numbers: ReadonlySet<number>): Promise<SheetRow[]> => {
+  const rows: SheetRow[] = [];
+  if (numbers.size === 0) return rows;
+  for await (const batch of sheet.rows()) {
+    rows.push(...batch.filter(({ number }) => numbers.has(number)));
+    if (rows.length === numbers.size) break;
+  }
+  return rows;
+};
+
+/** A cell merged over several rows shows its value for each of them, also if its own row is hidden. */
+const fillMerged = async (sheet: Sheet, visible: SheetRow[], hidden: number[], { merged }: SheetLayout) => {
+  const tall = merged.filter(({ firstRow, lastRow }) => lastRow > firstRow);
+  const firsts = new Set(tall.map(({ firstRow }) => firstRow));
+  const above = await rowsNumbered(sheet, new Set(hidden.filter((number) => firsts.has(number))));
+  const rows = [...visible, ...above].sort((a, b) => a.number - b.number);
   const indexes = new Map(rows.map(({ number }, i) => [number, i]));
-  for (const { column, firstRow, lastRow } of merged) {
+  for (const { column, lastColumn, firstRow, lastRow } of tall) {
     const first = indexes.get(firstRow) ?? rows.length;
-    const cell = rows[first]?.cells[column];
-    for (let i = first + 1; cell !== undefined; i++) {
-      const row = rows[i];
-      if (row === undefined || row.number > lastRow || row.cells[column] !== undefined) break;
-      row.cells[column] = cell;
+    const own = rows[first]?.cells[column];
+    if (own === undefined) continue;
+    const cell = {
+      ...own,
+      merged: `${cellReference(column, firstRow)}:${cellReference(lastColumn, lastRow)}`,
+    };
+    // A program may keep the values that a merged cell covers, but nobody sees them.
+    for (let i = first; (rows[i]?.number ?? Infinity) <= lastRow; i++) {
+      const { cells = [] } = rows[i] ?? {};
+      // Ranges do not overlap in a valid file, and would make this slow.
+      if (cells[column]?.merged) break;
+      cells[column] = cell;
     }
   }
 };
@@ -47,8 +74,8 @@ const skipped = ({ name, hidden }: Sheet): Note => ({
 const gridOf = async (sheet: Sheet, limit: number, notes: Note[]): Promise<Grid> => {
   const layout: SheetLayout = { hiddenColumns: new Set(), merged: [] };
   const { visible, hidden } = await firstRows(sheet, limit, layout);
-  fillMerged([...visible, ...hidden], layout);
-  const lines = someOf(hidden.map(({ number }) => number));
+  await fillMerged(sheet, visible, hidden, layout);
+  const lines = someOf(hidden);
   if (hidden.length > 0)
     notes.push({
       code: 'row',

@@ -1,7 +1,8 @@
 /** Reads the end of a log. Its cost does not depend on the file's size. */
-import { isUtf8 } from 'node:buffer';
+
 import { stripVTControlCharacters } from 'node:util';
 import { type Collected, collectorLimits as limits } from '@perennial/domain/collector/rules';
+import { decodeOutput } from '@perennial/tabular/decode';
 import type { Host } from './host.ts';
 import { maskLogEntry } from './mask-log.ts';
 
@@ -31,25 +32,11 @@ const errorWord =
 const harmlessLevel = /^.{0,80}\b(?:TRACE|DEBUG|INFO)\b/;
 const entryLength = 4_000;
 
-const gbk = new TextDecoder('gb18030');
-
-/** GBK lines are sometimes valid UTF-8 by chance, but then hardly ever Chinese. A file may hold both. */
-const decodeLines = (bytes: Buffer): string[] => {
-  if (isUtf8(bytes)) return bytes.toString().split(/\r?\n/);
-  return bytes
-    .toString('latin1')
-    .split(/\r?\n/)
-    .map((text) => {
-      const line = Buffer.from(text, 'latin1');
-      return isUtf8(line) && /\p{Script=Han}/u.test(line.toString()) ? line.toString() : gbk.decode(line);
-    });
-};
-
 /** An entry's lines are masked together, because a literal may span them. */
 const entriesOf = (bytes: Buffer, redact: Host['redact']): string[] => {
   const isCut = bytes.length >= limits.logBytes;
   const whole = isCut ? bytes.subarray(bytes.indexOf('\n') + 1 || bytes.length) : bytes;
-  const lines = redact(stripVTControlCharacters(decodeLines(whole).join('\n'))).split('\n');
+  const lines = redact(stripVTControlCharacters(decodeOutput(whole))).split(/\r?\n/);
   // In an unknown format, one entry's masking must not swallow the errors after it.
   const head = lines.some((line) => entryStart.test(line)) ? entryStart : errorWord;
   const starts = lines.flatMap((line, i) => (head.test(line) ? i : []));

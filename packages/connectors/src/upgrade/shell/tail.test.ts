@@ -13,8 +13,8 @@ test('each line is read as UTF-8 or as GBK, wherever the chunks end', () => {
   expect(read(utf8.subarray(0, 4), utf8.subarray(4), 'E1: ', inGbk, '\n好')).toBe('客户😀\nE1: 错误\n好');
 });
 
-test('a line of UTF-8 that was cut is not taken for GBK', () => {
-  expect(read(Buffer.from('客户不存在').subarray(1, 15))).toMatch(/户不存在$/);
+test('UTF-8 that the limit cuts inside a character is not taken for GBK', () => {
+  expect(read('客户'.repeat(500_000), '.')).toMatch(/^[客户]+\.$/);
 });
 
 test('a stray byte does not swallow the start of a secret', () => {

@@ -1,11 +1,13 @@
 /** Reads a CSV or Excel file with one row per requirement, or per test. */
+
 import type { FieldFault } from '@perennial/domain/errors';
 import { faultsOf } from '@perennial/domain/input/faults';
 import { requirementLimits } from '@perennial/domain/requirement/rules';
 import { type Message, messageOf, msg } from '@perennial/messages/message';
 import { type Place, placed, sheetError, TableError } from '@perennial/tabular/error';
+import type { TableRow } from '@perennial/tabular/read-body';
 import { openSheets } from '@perennial/tabular/read-sheets';
-import { type TableOptions, type TableRow, tableOf } from '@perennial/tabular/read-table';
+import { type TableOptions, tableOf } from '@perennial/tabular/read-table';
 import { type RequirementInput, requirementInput } from '../model.ts';
 import { folded } from '../rules/key.ts';
 import type { TestKind } from '../rules/merge.ts';
@@ -47,10 +49,10 @@ const readRows = async (
     ...notes,
     ...others.map(({ grid }) => msg('table.otherSheet', { name: grid.sheet ?? '' })),
   ];
-  const rows = chosen.flatMap(({ grid }) => {
+  const tables = chosen.map(async ({ grid }) => {
     const sheet = chosen.length > 1 ? grid.sheet : undefined;
     try {
-      const table = tableOf(grid, options);
+      const table = await tableOf(grid, options);
       ignored.push(...table.notes.map((note) => placed({ sheet }, messageOf(note))));
       return table.rows.map(
         ({ line, values }): Row => ({
@@ -69,7 +71,7 @@ const readRows = async (
       throw error instanceof TableError && sheet ? sheetError(sheet, error) : error;
     }
   });
-  return { rows, ignored };
+  return { rows: (await Promise.all(tables)).flat(), ignored };
 };
 
 /** A row without a key continues the one above, as merged cells do once they are saved as CSV. */

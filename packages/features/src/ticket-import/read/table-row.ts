@@ -61,13 +61,15 @@ export const rowReader = ({
     const name = cell.replace(/\(#[\w.-]*\)$/, '').replace(/^\/([^/]*).*/, '$1');
     return mapValue(field, field === 'level' ? plainNumber(name) : name);
   };
-  return ({ line, progress, cells, fault }) => {
+  return ({ line, progress, cells, dates = cells, fault }) => {
     if (fault) return { line, progress, ticket: {}, errors: [{ path: '', code: 'row', ...fault }] };
     const errors: FieldFault[] = [];
     const fail = (field: string, code: string, message: Message): undefined =>
       void errors.push({ path: `/${field}`, ...message, code });
     const all = (field: Field): string[] =>
-      columns[field].map((i) => cells[i] ?? '').filter((cell) => cell !== '');
+      columns[field]
+        .map((i) => (field.endsWith('At') ? dates : cells)[i] ?? '')
+        .filter((cell) => cell !== '');
     const value = (field: Field): string | undefined => {
       const cell = all(field)
         .map((one) => cellValue(field, one))

@@ -1,4 +1,5 @@
 /** Reads a session's results from a CSV or Excel file. They cannot be changed later, so nothing is guessed. */
+
 import { type FieldFault, invalid } from '@perennial/domain/errors';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import type { Person } from '@perennial/domain/register/schema';
@@ -6,7 +7,8 @@ import { type Message, msg } from '@perennial/messages/message';
 import { cutNumberMessage, isCutNumber } from '@perennial/tabular/cell-text';
 import { placed, TableError } from '@perennial/tabular/error';
 import type { Note } from '@perennial/tabular/grid';
-import { readTable, type TableOptions, type TableRow } from '@perennial/tabular/read-table';
+import type { TableRow } from '@perennial/tabular/read-body';
+import { readTable, type TableOptions } from '@perennial/tabular/read-table';
 import { nameKey } from '../../ticket-import/actions/directory.ts';
 import { maxAttendees } from '../rules.ts';
 

@@ -32,7 +32,20 @@ export const table = {
   'table.noRows': 'There are no rows below the header.',
   'table.errorCell': 'Cell {place} ({column}) holds {text}. Correct or clear it.',
   'table.uncalculatedCell':
-    'Cell {place} ({column}) holds a formula without a saved result. Open the file in Excel or WPS, and save it again.',
+    'Cell {place} ({column}) holds a formula that has not been calculated. Open the file in Excel or WPS, and save it again.',
+  'table.doubt.uncalculated':
+    'The formulas in {cells} have not been calculated. Open the file in Excel or WPS, and save it again.',
+  'table.doubt.font': 'Cannot read the symbols of the font {font} in {cells}. Type them in an ordinary font.',
+  'table.doubt.scale':
+    'In {cells}, the format {format} scales the number by another factor than its unit stands for. Use a plain number format, and check the values.',
+  'table.doubt.currency':
+    'Cannot tell which currency the format {format} shows in {cells}. Type the amounts with their currency, as in USD 5000.',
+  'table.doubt.struck':
+    'Text is struck through in {cells}. Delete those rows or cells, or remove the strikethrough.',
+  'table.struckOmitted': 'Rows and cells that are struck through were left out: {cells}.',
+  'table.repeatedColumn': 'Column {letter} repeats the heading "{name}", and was ignored.',
+  'table.webPage':
+    'Cannot read the file: it is a web page or an XML file, whatever its name. Open it in Excel or WPS, and save it as .xlsx.',
   'table.damaged': 'Cannot read the workbook: it is damaged ({detail}). Save it again as .xlsx.',
   'table.tooManyEntries':
     'Cannot read the workbook: it has {count} entries, and the limit is {limit}. Save the sheet as .csv.',
@@ -46,7 +59,7 @@ export const table = {
   'table.notXlsx': 'Cannot read the workbook: it is not an .xlsx file. Save it as .xlsx or .csv.',
   'table.sheetMissing': 'Cannot read the workbook: the sheet {name} is missing from the file.',
   'table.stringMissing': 'Cannot read the workbook: a cell refers to the missing shared string {value}.',
-  'table.tooManyColumns': 'The row has more than {max} columns.',
+  'table.tooManyColumns': 'Cell {place} is beyond the limit of {max} columns. Clear it.',
   'table.hiddenSheet': 'The hidden sheet "{name}" was not read.',
   'table.otherSheet': 'The sheet "{name}" was not read. Import it with --sheet (API: sheet=).',
   'table.noVisibleSheet':
