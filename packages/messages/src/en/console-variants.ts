@@ -102,6 +102,9 @@ export const consoleVariants = {
     'As of which day do the sums hold? Without an answer it is {date}. Statements that end before that day have no balance.',
   'statement.identical': '{no} already has this amount, date and reference, so nothing was added.',
   'entitlement.whichRequest': 'Which of the customer’s open requests ordered this work: {requests}?',
+  'workbook.struck': 'This is struck through. Should it be imported?',
+  'workbook.mergedAmount':
+    'An amount is merged over several contracts or payments in {ranges}. To divide it, give each row its own amount, and choose the file again.',
   'workbook.smallFee':
     'The fee is only {fee}. If it is in 万, add (万元) to the heading, and choose the file again.',
   'workbook.sameCustomer': 'Is "{name}" the same customer as "{other}"?',

@@ -88,6 +88,9 @@ export const consoleVariants = {
   'workbook.asOf': '表中金额统计到哪一天？不填则按 {date}；在该日之前结束的对账期间无法算出余额。',
   'statement.identical': '已有金额、日期和凭证号都相同的记录 {no}，本次未登记。',
   'entitlement.whichRequest': '本次工作对应该客户的哪个服务请求：{requests}？',
+  'workbook.struck': '此处带有删除线，是否导入？',
+  'workbook.mergedAmount':
+    '{ranges} 的金额跨多份合同或多笔收款合并。如需分摊，请逐行填写金额后重新选择文件。',
   'workbook.smallFee': '年费只有 {fee}。如果单位是万元，请在表头注明“(万元)”后重新选择文件。',
   'workbook.sameCustomer': '“{name}”与“{other}”是同一家客户吗？',
   'workbook.excess':

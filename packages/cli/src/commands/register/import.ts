@@ -86,6 +86,8 @@ export const registerImportCommand = (parent: Command) =>
     .option('--difference <answers>')
     .option('--small-fee <answers>')
     .option('--same-customer <answers>')
+    .addOption(choice('--struck <answer>', ['omit', 'keep']))
+    .addOption(choice('--merged-amount <answer>', ['once', 'each']))
     .addOption(choice('--extra-day <answer>', ['drop', 'keep']))
     .addOption(choice('--similar <answer>', ['correct', 'add']))
     .option('--reason <text>');

@@ -233,7 +233,12 @@ test('a refusal beyond the first transaction leaves every row unwritten', async 
 });
 
 test('a person without a customer is refused if a known customer’s person has their mail domain', async () => {
-  await put('people', { id: 'known', name: '王芳', customer: 'acme', contacts: { email: 'wang@kangtai.example' } });
+  await put('people', {
+    id: 'known',
+    name: '王芳',
+    customer: 'acme',
+    contacts: { email: 'wang@kangtai.example' },
+  });
   const { json } = await send('people', 'id,name,email\nforgotten,唐敏,tang@kangtai.example');
   expect(json.errors).toMatchObject([{ path: '/line 2/customer', code: 'required' }]);
 });

@@ -1,4 +1,5 @@
 /** Reads a CSV or Excel file as changes to the rows of a register. */
+
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { memberOf } from '@perennial/domain/input/salvage';
@@ -7,6 +8,7 @@ import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
 import { placed } from '@perennial/tabular/error';
+import type { BodyOptions } from '@perennial/tabular/read-body';
 import { readTable, type Table } from '@perennial/tabular/read-table';
 import { isZip } from '@perennial/tabular/workbook/open';
 import { cellValue, idOf, isEmptyCell } from './cell-value.ts';
@@ -18,6 +20,7 @@ import type { Patch } from './merge.ts';
 export type SheetOptions = {
   encoding?: string | undefined;
   sheet?: string | undefined;
+  struck?: BodyOptions<string>['struck'];
   dateOrder?: DateOrder | undefined;
 };
 

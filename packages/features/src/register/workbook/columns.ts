@@ -81,7 +81,7 @@ const headings = {
 
 export type Column = keyof typeof headings;
 
-/** A fault in one of these is only a warning, and they do not make a sheet one of customers. */
+/** They change no balance, so an error value in one is only a warning. They do not make a sheet one of customers. */
 export const minorColumns: Column[] = ['invoiced', 'invoicedOn', 'invoiceNumber', 'status', 'endedOn'];
 
 const topics = Object.entries({
@@ -104,7 +104,8 @@ export const settle = (given: (Column | undefined)[]): (Column | undefined)[] =>
     const isRepeated = given.indexOf(column) < i;
     // In 到期日, 终止日期, the second is an early end.
     if (column === 'to' && isRepeated) return 'endedOn';
-    if (column === 'ticket' || (column && isRepeated && minorColumns.includes(column))) return undefined;
+    const isLabel = column === 'invoicedOn' || column === 'invoiceNumber';
+    if (column === 'ticket' || (isRepeated && isLabel)) return undefined;
     return column === 'name' ? spare : column;
   });
   const seen = new Set<Column>();

@@ -13,6 +13,7 @@ import type { UseCaseDeps } from '../../deps.ts';
 import { checkOwners } from './check-owners.ts';
 import { collectFindings } from './findings.ts';
 import { groupByCustomer } from './group.ts';
+import { settleMergedAmounts } from './merged-amounts.ts';
 import type { WorkbookOptions } from './options.ts';
 import { planCustomers } from './plan-customers.ts';
 import { loadCustomers, startPlanning } from './planning.ts';
@@ -30,8 +31,10 @@ type Options = WorkbookOptions & { dryRun: boolean; reason: string | undefined }
 const runImport = async (deps: UseCaseDeps, scope: Scope, bytes: Uint8Array, options: Options) => {
   const { store } = deps;
   const { dryRun, reason } = options;
-  const { sheets, ignored, title, headingAt } = await readRows(bytes, options);
+  const { sheets, ignored, struck, title, headingAt } = await readRows(bytes, options);
   const findings = collectFindings(headingAt, dryRun);
+  for (const cell of options.struck ? [] : struck) findings.ask(cell, msg('workbook.struck'), 'struck');
+  settleMergedAmounts(sheets.flat(), { ...options, ...findings });
 
   const tooMany = () => new TableError('tooMany', msg('workbook.tooMany', limits));
   // Before the names are compared with each other. A customer may be spelled in two ways.

@@ -113,7 +113,6 @@ test.each([
   ['未收', '27000,9000', 'excess'],
   ['欠款', '27000,0', 'shortfall'],
   ['收款状态', '27000,已结清', 'shortfall'],
-  ['未收', '已付清,3000', 'shareDiffers'],
   ['未收', '100,待定', 'cellIgnored'],
   ['已开票', '100,#REF!', 'cellIgnored'],
   ['已开票', '100,4万', 'overInvoiced'],
@@ -150,10 +149,16 @@ test('a lump sum for two years is one instalment', async () => {
   expect(await owed(contract)).toBe(0);
 });
 
-test('scientific notation is read, with a warning', async () => {
-  const { contract, notes } = await load(`${head}\n甲,2026/4/1,,3.60005E+04,9.800E+03`, 'dryRun=true');
-  expect(contract).toMatchObject({ annualFee: 3_600_050, paid: 980_000 });
-  expect(notes).toContain('scientific');
+test.each([
+  ['', '2026/4/1,,3.60005E+04,100', 'scientific notation'],
+  [',未收', `${term},已付清,3000`, 'disagrees with the sum unpaid'],
+  [',收款状态', `${term},,部分收款`, 'cannot be worked out'],
+])('a doubtful sum stops the import: %s %s', async (heading, cells, cause) => {
+  const { status, json } = await upload(
+    'registers/customers/import?dryRun=true',
+    `${head}${heading}\n甲,${cells}`,
+  );
+  expect([status, json.detail]).toEqual([422, expect.stringContaining(cause)]);
 });
 
 test('a shortened name is asked about, keeps the full name, and is remembered', async () => {

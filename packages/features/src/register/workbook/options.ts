@@ -1,5 +1,6 @@
 import { rule } from '@perennial/domain/input/rule';
 import { includedText } from '@perennial/domain/service-plan/included';
+import { struckChoices } from '@perennial/tabular/read-body';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
 
@@ -54,6 +55,13 @@ export const workbookQuery = z.object({
   sameCustomer: answers('yes', 'no').describe(
     'Whether a similar name is the same customer: `yes` or `no` (default). By cell: `A2=yes,A7=no`',
   ),
+  struck: z.enum(struckChoices).optional().describe('For rows and cells that are struck through'),
+  mergedAmount: z
+    .enum(['once', 'each'])
+    .optional()
+    .describe(
+      'For an amount that is merged over several contracts or payments: `once` gives it to the first row',
+    ),
   extraDay: z.enum(['drop', 'keep']).optional().describe('For terms that end on their anniversary'),
   similar: z
     .enum(['correct', 'add'])

@@ -10,7 +10,7 @@ import type { Reading } from './read-term.ts';
 export const readAmount = (
   row: Row,
   column: Column,
-  { fail, note }: Reading,
+  { fail }: Reading,
   feeCurrency?: string,
 ): Money | undefined => {
   const { [column]: text, currency: named } = row.values;
@@ -20,9 +20,13 @@ export const readAmount = (
     named === undefined || named === '元' ? (feeCurrency ?? unit.currency) : splitCurrency(named).currency;
   if (!currency) return fail(row.cell('currency'), msg('contract.currency'), 'currency');
   const plain = codeText(text).replace(/^(免费|赠送|free)$/i, '0');
-  const isScientific = /^\d(\.\d+)?e[+-]?\d\d?$/i.test(plain);
-  if (isScientific && Number(plain) > 0) note(row.cell(column), msg('workbook.scientific'), 'rounded');
-  const money = parseMoney(isScientific ? Number(plain).toFixed(6) : plain, { ...unit, currency });
+  if (/^\d(\.\d+)?e\+\d\d?$/i.test(plain) && Number(plain) > 0)
+    return fail(row.cell(column), msg('workbook.scientific'), 'rounded');
+  // What a spreadsheet leaves of a difference that is zero.
+  const money = parseMoney(/^-?\d(\.\d+)?e(-(0[7-9]|[1-9]\d)|\+00)$/i.test(plain) ? '0' : plain, {
+    ...unit,
+    currency,
+  });
   if (!money) return fail(row.cell(column), msg('workbook.badAmount', { text }), 'amount');
   return feeCurrency && money.currency !== feeCurrency
     ? fail(row.cell(column), msg('workbook.otherCurrency', { currency: feeCurrency }), 'currency')
@@ -31,8 +35,8 @@ export const readAmount = (
 
 /** 已付清, 未付 or 50%. */
 export const shareIn = (text = ''): number | undefined => {
-  if (/^(已?(付清|结清|收齐|收清)|已[付收回]款?|全[款额]|是|paid|yes)$/i.test(text)) return 1;
-  if (/^(未[付收回]款?|unpaid)$/i.test(text)) return 0;
+  if (/^(已?(付清|结清|收齐|收清)|已[付收回]款?|全[款额]|是|paid|yes|[√✓✔☑✅]\uFE0F?)$/i.test(text)) return 1;
+  if (/^(未[付收回]款?|unpaid|[×✗✘✕☒☐❌])$/i.test(text)) return 0;
   const percent = /^(\d+(?:\.\d+)?)\s*%$/.exec(halfWidth(text))?.[1];
   return percent === undefined ? undefined : Number(percent) / 100;
 };

@@ -62,11 +62,13 @@ const paidIn = (
   const rest = readAmount(row, 'unpaid', reading, currency)?.amount;
   const share = shareIn(paid ?? paidState);
   if (rest !== undefined && share !== undefined && Math.abs(whole * (1 - share) - rest) >= 100)
-    reading.note(row.cell('paid', 'paidState'), msg('workbook.shareDiffers'));
+    reading.fail(row.cell('paid', 'paidState'), msg('workbook.shareDiffers'), 'conflict');
   if (rest !== undefined)
     return rest > whole ? reading.fail(cell, msg('workbook.unpaidAboveFee')) : whole - rest;
 
-  return share === undefined ? reading.note(cell, msg('workbook.paidUnclear')) : Math.round(whole * share);
+  return share === undefined
+    ? reading.fail(cell, msg('workbook.paidUnclear'), 'amount')
+    : Math.round(whole * share);
 };
 
 /** For the whole term, with tax. The tax is rounded for each year, as on the statement. */

@@ -1,12 +1,14 @@
 /** Reads the rows of every sheet that is about customers. */
+
 import { halfWidth } from '@perennial/domain/input/half-width';
-import { type MoneyUnit, splitCurrency } from '@perennial/domain/input/money';
+import type { MoneyUnit } from '@perennial/domain/input/money';
 import { isBlank } from '@perennial/domain/ticket-import/vocabulary';
 import { withZh } from '@perennial/messages/localize';
 import { type Message, msg } from '@perennial/messages/message';
 import { cellReference } from '@perennial/tabular/cell-text';
 import { placed, sheetError, TableError } from '@perennial/tabular/error';
 import type { Note } from '@perennial/tabular/grid';
+import { unitOfHeading, unitOfTitle } from '@perennial/tabular/read-cell';
 import { type OpenedSheet, openSheets } from '@perennial/tabular/read-sheets';
 import { tableOf } from '@perennial/tabular/read-table';
 import { type Column, minorColumns, settle, tableOptions, topicOf } from './columns.ts';
@@ -16,6 +18,8 @@ import type { WorkbookOptions } from './options.ts';
 export type Row = {
   /** Without empty cells. */
   values: Partial<Record<Column, string>>;
+  /** The range of each cell that is merged over rows, such as `合同!E2:E3`. */
+  merged: Partial<Record<Column, string>>;
   /** Such as `合同!D7`: of the first of these columns that the sheet has, or else of the customer. */
   cell: (...columns: Column[]) => string;
   unitOf: (column: Column) => MoneyUnit;
@@ -49,13 +53,8 @@ export const isWorkbook = async (
 
 /** From a heading such as 年费(万元), or else a title such as 单位：万元. */
 const unitIn = (heading: string, title: string): MoneyUnit => {
-  const own = /\((.*)\)/s.exec(halfWidth(heading))?.[1] ?? '';
-  const shared = /(?:单位\s*:?\s*|\()((?:人民币)?[万千]?[美欧港日]?元)/.exec(halfWidth(title))?.[1] ?? '';
-  const unit = /[万千元]/.test(own) || splitCurrency(own).currency ? own : shared;
-  return {
-    currency: splitCurrency(unit).currency ?? 'CNY',
-    scale: unit.includes('万') ? 1e4 : unit.includes('千') ? 1e3 : 1,
-  };
+  const { currency = 'CNY', power = 0 } = unitOfHeading(heading) ?? unitOfTitle(title);
+  return { currency, scale: 10 ** power };
 };
 
 /** In a sheet of payments, 金额 is what was paid. */
@@ -76,8 +75,11 @@ const withConsequence = (cause: Message): Message => {
   });
 };
 
-const cellName = ({ grid }: Sheet, position: number, line: number): string =>
-  `${grid.sheet === undefined ? '' : `${grid.sheet}!`}${cellReference(position, line)}`;
+const inSheet = ({ grid }: Sheet, place: string): string =>
+  grid.sheet === undefined ? place : `${grid.sheet}!${place}`;
+
+const cellName = (sheet: Sheet, position: number, line: number): string =>
+  inSheet(sheet, cellReference(position, line));
 
 /** Returns the heading above a cell such as `合同!D7`. */
 const headingFinder = (sheets: Sheet[]): HeadingAt => {
@@ -87,22 +89,32 @@ const headingFinder = (sheets: Sheet[]): HeadingAt => {
   return (cell) => headings.get(cell.replace(/\d+$/, '1'));
 };
 
-const rowsOf = (sheet: Sheet, notes: Note[], mayBeEmpty: boolean): Row[] => {
+/** `notes` and `struck` are filled while the sheets are read. */
+type Found = { notes: Note[]; struck: string[] };
+
+const rowsOf = async (
+  sheet: Sheet,
+  { notes, struck }: Found,
+  options: WorkbookOptions,
+  mayBeEmpty: boolean,
+): Promise<Row[]> => {
   const { grid, headings, title } = sheet;
   try {
     const required: Column[] = has(sheet, 'code', 'number') ? [] : ['customer'];
-    const {
-      rows,
-      positions,
-      notes: own,
-    } = tableOf(grid, { ...tableOptions, required, settle: settleFor(sheet) });
+    // Until the question is answered, the preview shows the file without them.
+    const choices = { required, settle: settleFor(sheet), struck: options.struck ?? 'omit' };
+    const { rows, positions, notes: own, ...table } = await tableOf(grid, { ...tableOptions, ...choices });
+    struck.push(...table.struck.map((place) => inSheet(sheet, place)));
     notes.push(
       ...own.map(({ code, zh: _, ...cause }) => ({
         code,
         ...withZh(placed({ sheet: grid.sheet }, code === 'column' ? withConsequence(cause) : cause)),
       })),
     );
-    return rows.map(({ line, values }) => ({
+    return rows.map(({ line, values, merged = {} }) => ({
+      merged: Object.fromEntries(
+        Object.entries<string>(merged).map(([column, range]) => [column, inSheet(sheet, range)]),
+      ),
       values: Object.fromEntries(
         Object.entries(values).filter(([, text]) => !isBlank(halfWidth(text).trim())),
       ),
@@ -122,8 +134,9 @@ const rowsOf = (sheet: Sheet, notes: Note[], mayBeEmpty: boolean): Row[] => {
 /** Returns the rows of each sheet. `title` is all text above them. */
 export const readRows = async (
   bytes: Uint8Array,
-  { encoding, sheet }: WorkbookOptions,
-): Promise<{ sheets: Row[][]; ignored: Note[]; title: string; headingAt: HeadingAt }> => {
+  options: WorkbookOptions,
+): Promise<{ sheets: Row[][]; ignored: Note[]; struck: string[]; title: string; headingAt: HeadingAt }> => {
+  const { encoding, sheet } = options;
   const { sheets: all, notes } = await openSheets(bytes, { ...tableOptions, encoding, sheet });
   const fitting = all.filter(
     (one) =>
@@ -137,8 +150,9 @@ export const readRows = async (
   for (const other of all)
     if (!chosen.includes(other))
       notes.push({ code: 'sheet', ...withZh(msg('table.otherSheet', { name: other.grid.sheet ?? '' })) });
-  const sheets = chosen.map((one) => rowsOf(one, notes, chosen.length > 1));
+  const [sheets, struck]: [Row[][], string[]] = [[], []];
+  for (const one of chosen) sheets.push(await rowsOf(one, { notes, struck }, options, chosen.length > 1));
   if (sheets.flat().length === 0) throw new TableError('empty', msg('table.noRows'));
   const title = chosen.flatMap((one) => [one.grid.sheet, one.title, ...one.headings]).join('\n');
-  return { sheets, ignored: notes, title, headingAt: headingFinder(chosen) };
+  return { sheets, ignored: notes, struck, title, headingAt: headingFinder(chosen) };
 };

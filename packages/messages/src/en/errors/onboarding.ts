@@ -52,6 +52,10 @@ export const onboarding = {
   'workbook.dayDropped': 'The term ends one day earlier, after whole years.',
   'workbook.badAmount': '"{text}" is not an amount. Write it as 120000, ¥120,000 or 12万.',
   'workbook.otherCurrency': 'Enter this sum in {currency}, the currency of the fee.',
+  'workbook.struck':
+    'This is struck through. Answer with --struck omit to leave it out, or with --struck keep (API: struck).',
+  'workbook.mergedAmount':
+    'An amount is merged over several contracts or payments in {ranges}. Give each row its own amount, or answer with --merged-amount once or each (API: mergedAmount).',
   'workbook.smallFee':
     'The fee is only {fee}. If it is in 万, add (万元) to the heading. If it is right, answer with --small-fee yuan (API: smallFee).',
   'workbook.largeFee': 'The fee is 100 million yuan or more. Check it against the unit in the heading.',
@@ -140,10 +144,10 @@ export const onboarding = {
   'workbook.whichContract':
     'This cell is not imported, because the row names no contract by its number or dates.',
   'workbook.scientific':
-    'The amount is in scientific notation, so Excel may have rounded it. Check it in the preview.',
+    'The amount is in scientific notation, so Excel may have rounded it. Enter all of its digits.',
   'workbook.totalDiffers':
     'The contract amount does not match the annual fee and the term. Only the annual fee is charged.',
-  'workbook.shareDiffers': 'This disagrees with the sum unpaid, which is imported instead.',
+  'workbook.shareDiffers': 'This disagrees with the sum unpaid. Correct one of the two.',
   'workbook.lengthDiffers': 'This length disagrees with the dates, which are imported instead.',
   'workbook.unpaidWithoutFee': 'The row has no fee, so the sum unpaid is not imported.',
   'workbook.instalmentsIgnored':

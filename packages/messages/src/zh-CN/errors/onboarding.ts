@@ -51,6 +51,10 @@ export const onboarding = {
   'workbook.dayDropped': '已按整年计，到期日提前一天。',
   'workbook.badAmount': '“{text}”不是有效的金额。请写成 120000、¥120,000 或 12万。',
   'workbook.otherCurrency': '请按年费的币种（{currency}）填写该金额。',
+  'workbook.struck':
+    '此处带有删除线。不导入请用 --struck omit 作答，照常导入请用 --struck keep（API：struck）。',
+  'workbook.mergedAmount':
+    '{ranges} 的金额跨多份合同或多笔收款合并。请逐行填写金额，或用 --merged-amount 作答：once 只计入第一行，each 每行各计一次（API：mergedAmount）。',
   'workbook.smallFee':
     '年费只有 {fee}。如果单位是万元，请在表头注明“(万元)”；如果金额无误，请用 --small-fee yuan 作答（API：smallFee）。',
   'workbook.largeFee': '年费高达 1 亿元以上，请核对表头的金额单位。',
@@ -117,9 +121,9 @@ export const onboarding = {
     '系统中另有开票或优惠记录，为避免重复计算，该金额未导入。请直接更正合同的期初数据。',
   'workbook.cellIgnored': '该单元格未导入。{cause}',
   'workbook.whichContract': '该行没有合同编号或起止日期，无法对应到合同，该单元格未导入。',
-  'workbook.scientific': '金额为科学计数法，可能已被 Excel 四舍五入，请在预览中核对。',
+  'workbook.scientific': '金额为科学计数法，可能已被 Excel 四舍五入，请填写完整的数字。',
   'workbook.totalDiffers': '合同金额与年费、合同期对不上，只按年费计费。',
-  'workbook.shareDiffers': '与未收金额不一致，已按未收金额导入。',
+  'workbook.shareDiffers': '与未收金额不一致，请更正其中一项。',
   'workbook.lengthDiffers': '期限与起止日期不一致，已按起止日期导入。',
   'workbook.unpaidWithoutFee': '该行未填年费，未收金额未导入。',
   'workbook.instalmentsIgnored':

@@ -37,6 +37,12 @@ export const register = {
     'whether a similar name is the same customer: yes or no; by cell as A2=yes,A7=no',
   'register import --difference':
     'if paid and unpaid do not add up: discount, paid or unpaid; by cell as F2=discount,F7=paid',
+  'register import --struck': 'leave out or import what is struck through',
+  'customer import --struck': 'leave out or import what is struck through',
+  'register import --merged-amount':
+    'count an amount that is merged over contracts or payments once, or for each row',
+  'customer import --merged-amount':
+    'count an amount that is merged over contracts or payments once, or for each row',
   'register import --small-fee': 'confirm fees below 1,000 yuan: yuan; by cell as E2=yuan',
   'customer import --small-fee': 'confirm fees below 1,000 yuan: yuan; by cell as E2=yuan',
   'register import --as-of': 'the day as of which the sums hold (default: from the title)',

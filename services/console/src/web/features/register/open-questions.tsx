@@ -15,10 +15,17 @@ const ofCells = [
   { code: 'sameCustomer', option: 'sameCustomer', answers: ['yes', 'no'] },
 ] as const;
 
+/** One answer settles all cells of these. */
+const ofFile = [
+  { code: 'struck', option: 'struck', answers: ['omit', 'keep'] },
+  { code: 'mergedAmount', option: 'mergedAmount', answers: ['once', 'each'] },
+] as const;
+
 /** More share one answer, because the answers travel in the URL. */
 const maxSingly = 40;
 
-export const needsAnswer = ({ code }: Question): boolean => ofCells.some((one) => one.code === code);
+export const needsAnswer = ({ code }: Question): boolean =>
+  [...ofFile, ...ofCells].some((one) => one.code === code);
 
 export const isOpenQuestion = (one: Question): boolean =>
   needsAnswer(one) || one.code === 'asOf' || one.code === 'includes';
@@ -48,10 +55,10 @@ export const OpenQuestions = ({ questions, onAnswer }: Props) => {
   return (
     <Paper withBorder p="md">
       <Stack>
-        {ofCells.flatMap(({ code, option, answers }) => {
+        {[...ofFile, ...ofCells].flatMap(({ code, option, answers }) => {
           const asked = all.filter((one) => one.code === code);
           const groups =
-            asked.length > maxSingly
+            asked.length > (ofFile.some((one) => one.code === code) ? 0 : maxSingly)
               ? [{ cell: '', shown: asked }]
               : asked.map((one) => ({ cell: one.path.slice(1), shown: [one] }));
           return groups.map(({ cell, shown }) => (
