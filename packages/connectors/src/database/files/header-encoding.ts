@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { open } from 'node:fs/promises';
-import { isGbk } from '@perennial/tabular/decode';
+import { detectEncoding } from '@perennial/tabular/decode';
 
 const headBytes = 65_536;
 const lineFeed = 0x0a;
@@ -15,5 +15,5 @@ export const headerEncoding = async (path: string): Promise<'gb18030' | undefine
   const head = buffer.subarray(0, bytesRead);
   const lines = head.subarray(0, head.lastIndexOf(lineFeed) + 1 || undefined);
   const first = lines.subarray(0, lines.indexOf(lineFeed) + 1 || undefined);
-  return !isUtf8(first) && isGbk(lines) ? 'gb18030' : undefined;
+  return !isUtf8(first) && detectEncoding(lines) === 'gb18030' ? 'gb18030' : undefined;
 };

@@ -30,7 +30,7 @@ const read = async (exports: string[], merged?: string[]) => {
   expect(await source.count(spec)).toBe(BigInt(lines.length - 1));
   return {
     text: lines.join('/'),
-    unit: table?.sheet?.unit,
+    unit: table?.sheet?.units?.[0].factor,
     wrong: table?.sheet?.wrongTotals.map(({ row }) => row) ?? [],
   };
 };
@@ -90,7 +90,7 @@ test('repeated headings get their group, and a merged amount counts once', async
 
 test('a narrow sheet has its total found, with negative amounts in brackets and a unit in its title', async () => {
   const text = '账户,余额/甲,100/乙,(300)/丙,850';
-  expect(await read([`单位：万元/${text}/银行存款合计,650`])).toEqual({ text, unit: '万元', wrong: [] });
+  expect(await read([`单位：万元/${text}/银行存款合计,650`])).toEqual({ text, unit: '10000', wrong: [] });
   expect((await read([`${text}/银行存款合计,651`])).wrong).toEqual([5]);
 });
 
@@ -114,9 +114,9 @@ test('codes with stray spaces, and numbers that Excel has cut, are found with th
   const { tables } = await (await fileSource({ folder })).introspect();
   expect(tables.map(({ sheet }) => sheet.doubts)).toEqual([
     [
-      { kind: 'cut', column: '银行账号', rows: [4], example: '6222021102003450000' },
-      { kind: 'spaces', column: '编码', rows: [3], example: 'E1' },
+      { kind: 'cut', column: '银行账号', letter: 'B', rows: [4], example: '6222021102003450000' },
+      { kind: 'spaces', column: '编码', letter: 'A', rows: [3], example: 'E1' },
     ],
-    [{ kind: 'cut', column: '银行账号', rows: [2], example: '6.22202E+18' }],
+    [{ kind: 'cut', column: '银行账号', letter: 'B', rows: [2], example: '6.22202E+18' }],
   ]);
 });

@@ -1,13 +1,15 @@
 /** Opens a sheet or text file that may be an exported report, and describes what makes it one. */
+
 import { draftSheet } from '@perennial/domain/migration/draft/sheets';
 import type { SheetSettings } from '@perennial/domain/migration/plan/rules';
 import type { SheetFacts } from '@perennial/domain/migration/schema-info/rules';
-import { findHeader, type NumberedRow } from '@perennial/tabular/report-header';
+import { findHeader, type NumberedRow, titleOf } from '@perennial/tabular/report-header';
 import type { MergedRange } from '@perennial/tabular/workbook/sheet';
+import { unitOfColumn } from './column-meaning.ts';
 import type { Description } from './description.ts';
 import { type FileTable, HeaderError } from './file-table.ts';
 import { perFileVersion } from './per-version.ts';
-import { endsInSummary, findSummary, type Summary, withoutSummary } from './summary-rows.ts';
+import { findSummary, type Summary, withoutSummary } from './summary-rows.ts';
 
 type Report = {
   path: string;
@@ -25,24 +27,14 @@ export type ReportOptions = {
   drafting?: boolean;
 };
 
-/** A larger text file is searched only if it ends like a report, or if the plan says that it is one. */
-const searchedBytes = 2_000_000;
 const summaries = perFileVersion<Summary>();
 
-const largeUnit = /[十百千万亿]+[美港欧日]?元|in (?:thousands|millions)/i;
-
 const summaryOf = ({ path, name }: Report, table: FileTable, settings: Description): Promise<Summary> =>
-  summaries(path, [name, table.encoding, settings], async () => {
-    const isSearched =
-      table.columns.length > 1 &&
-      (table.formatting ||
-        table.bytes <= searchedBytes ||
-        settings.summaryRows ||
-        (await endsInSummary(table)));
-    return isSearched
+  summaries(path, [name, table.encoding, settings], async () =>
+    table.columns.length > 1
       ? findSummary(table)
-      : { positions: new Set<string>(), summaryRows: [], wrongTotals: [] };
-  });
+      : { positions: new Set<string>(), summaryRows: [], wrongTotals: [] },
+  );
 
 const openWith = async (report: Report, given: SheetSettings, drafting: boolean): Promise<FileTable> => {
   const settings = { ...report.description, ...given };
@@ -59,14 +51,15 @@ const openWith = async (report: Report, given: SheetSettings, drafting: boolean)
   }
   const summary = await summaryOf(report, table, drafting ? detected : settings);
   const { summaryRows, wrongTotals } = summary;
-  const titles = report.top
-    .filter(({ number }) => number <= (detected.skip ?? 0))
-    .flatMap(({ cells }) => cells);
-  const unit = largeUnit.exec([...titles, ...table.columns].join(' '))?.[0];
+  const title = titleOf(report.top, detected);
+  const units = table.columns.flatMap((column) => {
+    const { power, isMoney } = unitOfColumn(column, title);
+    return power ? { column, factor: `${10 ** power}`, isMoney } : [];
+  });
   const { doubts: ofCells = [], ...formatting } = table.formatting ?? {};
   const doubts = [...ofCells, ...(summary.doubts ?? [])];
   const sheet: SheetFacts = {
-    ...(unit && { unit }),
+    ...(units.length > 0 && { units }),
     ...header,
     summaryRows,
     wrongTotals,
@@ -77,7 +70,7 @@ const openWith = async (report: Report, given: SheetSettings, drafting: boolean)
   };
   // Excel saves a cleared row as a line of separators. In a described dump, such a line is a row of NULLs.
   const hasEmptyRows = summary.positions.size > 0 && !report.description.columns;
-  const signs = [Object.keys(header), summaryRows, sheet.merged, sheet.codes, doubts, unit ?? ''];
+  const signs = [Object.keys(header), summaryRows, sheet.merged, sheet.codes, doubts, units];
   const isReport = hasEmptyRows || signs.some((list) => list.length > 0);
   const isLeftOut = settings.summaryRows === 'check' || settings.summaryRows === 'omit';
   return { ...(isLeftOut ? withoutSummary(table, summary) : table), ...(isReport && { sheet }) };

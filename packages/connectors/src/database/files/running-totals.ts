@@ -33,7 +33,7 @@ const agrees = (stated: Amount, summed: Amount): boolean => {
   return size(subtractAmounts(stated, summed)) <= (stated.scale >= 2 ? Math.max(rounding, noise) : noise);
 };
 
-export const runningTotals = (columns: readonly string[]) => {
+export const runningTotals = (columns: readonly string[], isSumming: boolean) => {
   const isSummed = columns.map((name) => !isRatioColumn(name) && !isCodeColumn(name) && name !== '序号');
   const isAmount = columns.map(isAmountColumn);
   let now = nothing;
@@ -80,7 +80,7 @@ export const runningTotals = (columns: readonly string[]) => {
   return {
     above: (): Cells => above,
     add: (cells: Cells): void => {
-      const amounts = cells.map((text, i) => {
+      const amounts = (isSumming ? cells : []).map((text, i) => {
         if (text && text !== above[i]) groups[i] = now;
         const amount = isSummed[i] && text ? parseDisplayedAmount(text) : undefined;
         return amount ? addAmounts(now.amounts[i] ?? zeroAmount, amount) : now.amounts[i];

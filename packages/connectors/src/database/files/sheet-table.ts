@@ -1,6 +1,6 @@
 import type { Field } from '@perennial/domain/migration/row/rules';
 import { msg } from '@perennial/messages/message';
-import { joinHeader } from '@perennial/tabular/report-header';
+import { joinHeader, titleOf } from '@perennial/tabular/report-header';
 import type { RowFault } from '../ports.ts';
 import type { Description } from './description.ts';
 import { columnNames, type FileTable, placeOf } from './file-table.ts';
@@ -33,8 +33,13 @@ export const sheetTable = (
     (headerRows
       ? columnNames(joinHeader(top.slice(0, headerRows)), [])
       : columnNames(top[0] ?? [], top.slice(1)));
-  const all = headed ? rows.slice(headerRows ?? 1) : rows;
-  const formatting = sheetFormatting(all, sheet.merged ?? [], names, settings);
+  const body = headed ? rows.slice(headerRows ?? 1) : rows;
+  const title = titleOf(
+    sheet.rows.slice(0, skip + 3).map((row) => ({ number: row.number, cells: cellsOf(row) })),
+    { skip, headerRows },
+  );
+  const formatting = sheetFormatting(body, sheet.merged ?? [], names, settings, title);
+  const all = formatting.rows;
   const between = (after: string | undefined, upTo: string | undefined): StoredRow[] => {
     const from = after === undefined ? 0 : Number(after);
     const to = upTo === undefined ? Number.POSITIVE_INFINITY : Number(upTo);

@@ -1,16 +1,14 @@
-/** The sheets of a workbook with their stored values. Hidden sheets, rows and columns are data like any other. */
+/** The sheets of a workbook with all the digits of their values. Hidden sheets, rows and columns are data like any other. */
+
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { english } from '@perennial/messages/message';
+import { cellReference } from '@perennial/tabular/cell-text';
+import { readCell } from '@perennial/tabular/read-cell';
 import { uploadLimits } from '@perennial/tabular/workbook/archive';
-import { paddedCode, storedText } from '@perennial/tabular/workbook/cell';
+import { type Cell, paddedCode, storedText } from '@perennial/tabular/workbook/cell';
 import { openWorkbook } from '@perennial/tabular/workbook/open';
-import {
-  columnLetters,
-  type MergedRange,
-  type SheetLayout,
-  type SheetRow,
-} from '@perennial/tabular/workbook/sheet';
+import type { MergedRange, SheetLayout, SheetRow } from '@perennial/tabular/workbook/sheet';
 
 export type StoredRow = {
   /** From 1, as in Excel. */
@@ -21,8 +19,10 @@ export type StoredRow = {
   error?: string;
   /** By column: the displayed text of numbers that are padded with zeros. */
   codes?: Record<number, string>;
-  /** The columns with a whole number of more digits than Excel keeps. */
-  cut?: number[];
+  /** By column: the cells that are struck through or doubtful, and those whose value depends on their column's unit. */
+  marked?: Record<number, Cell>;
+  /** By column: the currencies that number formats show, other than yuan. */
+  currencies?: Record<number, string>;
 };
 
 export type StoredSheet = { name: string; rows: StoredRow[]; merged?: readonly MergedRange[] };
@@ -32,36 +32,25 @@ export const cellsOf = (row: StoredRow | undefined): (string | null)[] => JSON.p
 /** The operator has put the file there, so only a compression bomb is refused. */
 const limits = { ...uploadLimits, totalBytes: Number.POSITIVE_INFINITY };
 
+/** Excel replaces the digits after the 15th by zeros. */
+export const isCut = (cell: Cell): boolean =>
+  cell.kind === 'number' && Math.abs(Number(cell.value)) >= 1e15 && /^-?\d{15}0+$/.test(storedText(cell));
+
 const storedRow = ({ number, cells }: SheetRow): StoredRow => {
-  const json = JSON.stringify(Array.from(cells, (cell) => (cell === undefined ? null : storedText(cell))));
-  const at = cells.findIndex((cell) => cell?.kind === 'error');
-  return at === -1
-    ? { number, json }
-    : {
-        number,
-        json,
-        error: english('row.cellHolds', {
-          cell: `${columnLetters(at)}${number}`,
-          value: cells[at]?.value ?? '',
-        }),
-      };
-};
-
-const codesOf = ({ cells }: SheetRow): Pick<StoredRow, 'codes'> => {
-  const codes = cells.flatMap((cell, i) => {
-    const code = cell && paddedCode(cell);
-    return code ? [[i, code] as const] : [];
+  const row: StoredRow = { number, json: '' };
+  const texts = Array.from(cells, (cell, i) => {
+    if (cell === undefined) return null;
+    const { text, doubt, currency = 'CNY', isScaled } = readCell(cell, 'stored');
+    const code = paddedCode(cell);
+    if (code) row.codes = { ...row.codes, [i]: code };
+    if (currency !== 'CNY') row.currencies = { ...row.currencies, [i]: currency };
+    if (doubt || isScaled || cell.isStruck || isCut(cell)) row.marked = { ...row.marked, [i]: cell };
+    if (cell.kind === 'error')
+      row.error ??= english('row.cellHolds', { cell: cellReference(i, number), value: text });
+    return text;
   });
-  return codes.length > 0 ? { codes: Object.fromEntries(codes) } : {};
-};
-
-const cutOf = ({ cells }: SheetRow): Pick<StoredRow, 'cut'> => {
-  const cut = cells.flatMap((cell, i) =>
-    cell?.kind === 'number' && Math.abs(Number(cell.value)) >= 1e15 && /^-?\d{15}0+$/.test(storedText(cell))
-      ? i
-      : [],
-  );
-  return cut.length > 0 ? { cut } : {};
+  row.json = JSON.stringify(texts);
+  return row;
 };
 
 const parse = async (bytes: Uint8Array): Promise<StoredSheet[]> => {
@@ -69,8 +58,7 @@ const parse = async (bytes: Uint8Array): Promise<StoredSheet[]> => {
   for (const { name, rows: stream } of await openWorkbook(bytes, limits)) {
     const rows: StoredRow[] = [];
     const layout: SheetLayout = { hiddenColumns: new Set(), merged: [] };
-    for await (const batch of stream(layout))
-      for (const row of batch) rows.push({ ...storedRow(row), ...codesOf(row), ...cutOf(row) });
+    for await (const batch of stream(layout)) for (const row of batch) rows.push(storedRow(row));
     if (rows.length > 0) sheets.push({ name, rows, merged: layout.merged });
   }
   return sheets;

@@ -16,27 +16,21 @@ export type Summary = Pick<SheetFacts, 'summaryRows' | 'wrongTotals' | 'doubts'>
 type Row = { position: string; row: number; cells: (string | null)[] };
 
 const maxListed = 20;
-const tailBytes = 4_096;
 const { signal } = new AbortController();
 
 const textsOf = (fields: SourceRow): Row['cells'] =>
   fields.map((field) => (field === null || typeof field === 'string' ? field : '\uFFFD'));
-
-/** Whether a text file's last lines have a total or a footer. */
-export const endsInSummary = async ({ read, columns, bytes }: FileTable): Promise<boolean> => {
-  const rows: Row['cells'][] = [];
-  for await (const batch of read([...columns.keys()], { after: [String(bytes - tailBytes)] }, signal))
-    batch.each((fields) => void rows.push(textsOf(fields)));
-  return rows.some((cells, i) => totalLikelihood(cells, rows[i - 1] ?? []) || isReportFooter(cells));
-};
 
 const labelOf = ({ cells }: Row): string => {
   const words = cells.filter((text) => text && /\p{L}/u.test(text));
   return shorten(words.slice(0, 2).join(' ') || unlabelled, 30);
 };
 
-export const findSummary = async ({ columns, read, linesAbove }: FileTable): Promise<Summary> => {
-  const totals = runningTotals(columns);
+/** Most files have no total, and are read without adding up their rows. At the first sign of one, the search starts again. */
+export const findSummary = async (table: FileTable, isSumming = false): Promise<Summary> => {
+  const { columns, read, linesAbove } = table;
+  const totals = runningTotals(columns, isSumming);
+  let needsSums = false;
   const found: Row[] = [];
   const wrongTotals: Summary['wrongTotals'] = [];
   const doubts: Doubts = [];
@@ -66,7 +60,8 @@ export const findSummary = async ({ columns, read, linesAbove }: FileTable): Pro
       return;
     }
     const likelihood = totalLikelihood(cells, totals.above());
-    if (likelihood === 'certain' && totals.above().length === 0) leading.push(one);
+    if (likelihood && !isSumming) needsSums = true;
+    else if (likelihood === 'certain' && totals.above().length === 0) leading.push(one);
     else if (cells.every((text, i) => text === columns[i])) found.push(...footers.splice(0), one);
     else if (isReportFooter(cells)) footers.push(one);
     else if (!likelihood || !takeTotal(one, likelihood === 'certain')) {
@@ -76,7 +71,7 @@ export const findSummary = async ({ columns, read, linesAbove }: FileTable): Pro
     }
   };
 
-  for await (const batch of read([-1, ...columns.keys()], {}, signal))
+  for await (const batch of read([-1, ...columns.keys()], {}, signal)) {
     batch.each(([place, ...fields]) => {
       line += 1;
       take({
@@ -85,6 +80,8 @@ export const findSummary = async ({ columns, read, linesAbove }: FileTable): Pro
         cells: textsOf(fields),
       });
     });
+    if (needsSums) return findSummary(table, true);
+  }
   // A total above its rows can only be compared at the end.
   for (const one of leading) takeTotal(one, true);
   const all = [...found, ...footers].sort((a, b) => a.row - b.row);

@@ -90,7 +90,7 @@ export const checkPlan = (
   const findings = [
     ...engineFindings(plan, source, target),
     ...plan.tables.flatMap((table, i) => tableFindings(table, { plan, source, target }, `/tables/${i}`)),
-    ...sheetFindings(plan, source),
+    ...sheetFindings(plan, source, target),
     ...stagingFindings(plan, facts),
     ...referenceFindings(plan, target, facts),
     ...mappingFindings(plan, source, target, facts),

@@ -60,7 +60,7 @@ const phaseFindings = (plan: Plan): Finding[] => {
       (plan.cutover !== undefined || !later.includes(phase)) &&
       phase !== 'reconciliation' &&
       (phase !== 'delta' || !plan.loadOnly) &&
-      (phase !== 'rehearsal' || (plan.rehearsals?.count ?? 0) > 0),
+      (phase !== 'rehearsal' || (plan.rehearsals?.count ?? 1) > 0),
   );
   const unplanned = runs.filter((phase) => plan.phases?.[phase] === undefined);
   if (unplanned.length === 0) return [];
@@ -166,7 +166,7 @@ export const gateFindings = (plan: Plan, target: SchemaInfo): Finding[] => [
   ...(plan.approvals.waive === undefined
     ? [warning('/approvals', 'approvals', msg('gates.noWaive'), msg('remedy.namePolicy', { field: 'waive' }))]
     : []),
-  ...((plan.rehearsals?.count ?? 0) > 0
+  ...((plan.rehearsals?.count ?? 1) > 0
     ? []
     : [warning('/rehearsals', 'rehearsals', msg('gates.noRehearsal'), msg('remedy.addRehearsal'))]),
   ...(plan.verify.level === 'L0'

@@ -1,4 +1,5 @@
 /** A plan must say how to read whatever makes a file a report, and the report's own totals must add up. */
+
 import { type Message, msg } from '@perennial/messages/message';
 import { excluder } from '../coverage/exclusions.ts';
 import { draftSheet, summaryRowList } from '../draft/sheets.ts';
@@ -8,6 +9,7 @@ import { type SchemaInfo, type SheetFacts, unlabelled } from '../schema-info/rul
 import { error, finding, tableOf, warning } from './find.ts';
 import { tablesRead } from './reads.ts';
 import type { Finding } from './rules.ts';
+import { doubtFindings, unitFindings } from './sheet-cells.ts';
 
 const path = '/source/sheets';
 
@@ -47,7 +49,6 @@ const readings = (
 ): Message[] => {
   const rows = sheet.summaryRows.flatMap(({ row, label }) => (label === unlabelled ? row : [])).join(', ');
   return [
-    ...(sheet.unit ? [msg('sheet.reading.unit', { table, unit: sheet.unit })] : []),
     ...(rows && summaryRows !== 'data' ? [msg('sheet.reading.total', { table, rows })] : []),
     ...sheet.merged
       .filter(({ isAmount }) => isAmount)
@@ -60,31 +61,19 @@ const readings = (
   ];
 };
 
-const findingsOf = (
-  { version }: Plan,
-  table: string,
-  sheet: SheetFacts,
-  given: SheetSettings = {},
-): Finding[] => {
+const findingsOf = (plan: Plan, table: string, sheet: SheetFacts, given: SheetSettings = {}): Finding[] => {
   const remedy = msg('sheet.settle', {
     settings: `${JSON.stringify(table)}: ${JSON.stringify(draftSheet(sheet, given))}`,
   });
   return [
     ...unsettled(table, sheet, given).map((message) =>
-      version >= 3 ? error(path, 'sheet', message, remedy) : warning(path, 'limit', message, remedy),
+      plan.version >= 3 ? error(path, 'sheet', message, remedy) : warning(path, 'limit', message, remedy),
     ),
     ...summaryFindings(table, sheet, given),
     ...readings(table, sheet, given).map((message) =>
       warning(path, 'notice', message, msg('sheet.checkReading')),
     ),
-    ...(sheet.doubts ?? []).map(({ kind, rows, ...doubt }) =>
-      warning(
-        path,
-        'notice',
-        msg(`sheet.reading.${kind}`, { table, ...doubt, rows: rows.join(', ') }),
-        msg(`sheet.correct.${kind}`),
-      ),
-    ),
+    ...(sheet.doubts ?? []).flatMap((doubt) => doubtFindings(plan, table, doubt, given)),
     ...sheet.codes.flatMap((code) => {
       const choice = given.codes?.[code.column];
       if (!choice) return [];
@@ -98,16 +87,7 @@ const findingsOf = (
   ];
 };
 
-/** Whether every entry that copies the sheet has a rule that trims all of its values. */
-const isTrimmed = ({ tables }: Plan, sheet: string): boolean => {
-  const entries = tables.filter(({ from }) => from === sheet);
-  return (
-    entries.length > 0 &&
-    entries.every(({ rules = [] }) => rules.some((rule) => 'fix' in rule && rule.fix === 'trim'))
-  );
-};
-
-export const sheetFindings = (plan: Plan, source: SchemaInfo): Finding[] => {
+export const sheetFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo): Finding[] => {
   if (plan.source.kind !== 'files') return [];
   const { sheets = {} } = plan.source;
   const queried = queriedTables(plan, source);
@@ -124,11 +104,10 @@ export const sheetFindings = (plan: Plan, source: SchemaInfo): Finding[] => {
         ...sheet,
         merged: sheet.merged.filter(isUsed),
         codes: sheet.codes.filter(isUsed),
-        doubts:
-          sheet.doubts?.filter((one) => isUsed(one) && !(one.kind === 'spaces' && isTrimmed(plan, name))) ??
-          [],
+        doubts: sheet.doubts?.filter(isUsed) ?? [],
       };
       return findingsOf(plan, name, used, sheets[name]);
     }),
+    ...(source.tables.some(({ sheet }) => sheet?.units) ? unitFindings(plan, source, target) : []),
   ];
 };

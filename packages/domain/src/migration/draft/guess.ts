@@ -3,6 +3,7 @@ import { castOf } from '../check/cast.ts';
 import { formOf } from '../check/form.ts';
 import { fractionOf } from '../check/numbers.ts';
 import type { ColumnPlan, Condition, Expression, Rule } from '../plan/rules.ts';
+import { isNumeric } from '../reconciliation/amount-names.ts';
 import type { ColumnInfo, SchemaInfo } from '../schema-info/rules.ts';
 
 export type Guess = { column: ColumnPlan; notes: string[] } | { never: string };
@@ -82,7 +83,9 @@ export const guessColumn = (
   const { fit } = cast;
   const why = 'why' in cast ? cast.why.message : '';
   if (plain && fit === 'never') return { never: why };
-  const shape = plain && fit === 'parse' ? shapes[to.kind] : undefined;
+  // A sheet's amount is read as it is shown, with brackets or separators, and its column refuses anything else.
+  const isShown = engine === 'files' && isNumeric(to);
+  const shape = plain && fit === 'parse' && !isShown ? shapes[to.kind] : undefined;
   const fitting = plain && fit === 'lossy' ? fittingShape(from, to) : undefined;
   const keeps = (id: string, pattern: string): Rule => ({
     id,

@@ -1,6 +1,7 @@
 /** What a draft says about exported sheets. */
-import type { SheetSettings } from '../plan/rules.ts';
-import type { SheetFacts, TableInfo } from '../schema-info/rules.ts';
+import type { ColumnPlan, SheetSettings } from '../plan/rules.ts';
+import { isNumeric } from '../reconciliation/amount-names.ts';
+import type { ColumnInfo, SheetFacts, TableInfo } from '../schema-info/rules.ts';
 
 type Tables = readonly Pick<TableInfo, 'name' | 'sheet'>[];
 
@@ -31,6 +32,23 @@ export const draftSheets = (
   );
   const sheets = { ...given, ...Object.fromEntries(drafted) };
   return Object.keys(sheets).length > 0 ? { sheets } : {};
+};
+
+/** Converts a sum in 万元 to yuan, unless the target's name has that unit too, and trims codes that have spaces. */
+export const draftSheetColumn = (
+  column: ColumnPlan,
+  from: string,
+  to: ColumnInfo,
+  { units = [], doubts = [] }: Partial<SheetFacts> = {},
+): ColumnPlan => {
+  const { factor } = units.find((one) => one.column === from && one.isMoney) ?? {};
+  if (factor && isNumeric(to) && !/[万千]|wan\b/i.test(to.name)) {
+    const scale = to.kind === 'integer' ? 0 : (to.scale ?? 2);
+    return { ...column, value: { convert: { of: column.value, factor, scale } } };
+  }
+  return doubts.some(({ kind, column: name }) => kind === 'spaces' && name === from)
+    ? { ...column, rules: [{ id: 'trim', action: 'fix', fix: 'trim' }, ...(column.rules ?? [])] }
+    : column;
 };
 
 export const summaryRowList = ({ summaryRows }: SheetFacts): string =>

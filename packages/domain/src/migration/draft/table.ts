@@ -9,6 +9,7 @@ import { guessColumn } from './guess.ts';
 import { keyPair, referencePairs } from './keys.ts';
 import { wordsOf } from './meaning.ts';
 import { columnPrefix, exactMatches, type Guessed, type Matches, matchNames, type Renamed } from './names.ts';
+import { draftSheetColumn } from './sheets.ts';
 
 export type DraftTable = {
   table: TablePlan;
@@ -116,7 +117,7 @@ export const draftTable = (
       const why = guessed.get(column.name);
       const said = [...(why === undefined ? [] : [guesses[why]]), ...guess.notes];
       if (said.length > 0) notes.set(column.name, said);
-      columns.push(guess.column);
+      columns.push(draftSheetColumn(guess.column, match.name, column, from.sheet));
       read.add(match.name);
     } else if (!isComputed(column)) {
       const must = column.nullable || column.hasDefault ? '' : ', must be given';

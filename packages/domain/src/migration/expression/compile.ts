@@ -4,6 +4,7 @@ import { msg } from '@perennial/messages/message';
 import type { Expression } from '../plan/rules.ts';
 import { changeRules } from '../reconciliation/rules.ts';
 import { readNumber } from '../value/number-text.ts';
+import { amountIn } from '../value/sheet-cell.ts';
 import { type Evaluate, type Scope, UnusablePlan } from './cell.ts';
 import { compileCondition } from './condition.ts';
 import { converter, isRounded } from './convert.ts';
@@ -125,14 +126,15 @@ const codes = (
 const convert = (
   { convert: { factor, scale } }: Of<'convert'>,
   of: Evaluate,
-  { changes }: Scope,
+  { changes, isSheet }: Scope,
 ): Evaluate => {
   const by = readNumber(factor);
   if (by === undefined) throw new UnusablePlan(msg('plan.badFactor', { factor }));
   const times = converter(by, scale);
   return (row, cell) => {
-    const text = of(row, cell);
-    if (text === null) return null;
+    const given = of(row, cell);
+    if (given === null) return null;
+    const text = isSheet ? amountIn(given, scale + by.digits.length - 1) : given;
     if (changes && isRounded(text, by, scale)) {
       if (changes === 'exact') return cell.refuse('convert.rounds', msg('values.rounds', { factor, scale }));
       cell.lost = true;

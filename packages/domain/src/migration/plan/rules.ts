@@ -55,6 +55,12 @@ export type SheetSettings = {
   mergedOnce?: string[];
   /** By column: whether 101 in the format `000000` is read as 000101. */
   codes?: Record<string, 'displayed' | 'stored'>;
+  /** Rows and cells that are struck through. */
+  struck?: 'omit' | 'keep';
+  /** Codes keep the spaces around them. */
+  spaces?: 'keep';
+  /** A column may show several currencies, although only its numbers are migrated. */
+  currencies?: 'mixed';
 };
 
 export type FileSource = {

@@ -10,6 +10,9 @@ const sheetSettings = closed({
   merged: z.enum(['fill', 'first']).optional(),
   mergedOnce: z.array(name).optional(),
   codes: z.record(name, z.enum(['displayed', 'stored'])).optional(),
+  struck: z.enum(['omit', 'keep']).optional(),
+  spaces: z.literal('keep').optional(),
+  currencies: z.literal('mixed').optional(),
 });
 
 export const sheets = z.record(name, sheetSettings);

@@ -50,15 +50,25 @@ export type ColumnInfo = {
 
 export type ForeignKey = { columns: string[]; table: string; references: string[] };
 
-export const doubtKinds = ['spaces', 'cut'] as const;
+export const doubtKinds = ['spaces', 'cut', 'struck', 'uncalculated', 'font', 'scale', 'currency'] as const;
+
+/** Cells that may not mean what they store. `rows` are the first few. `column` is empty for rows that are struck through. */
+export type SheetDoubt = {
+  kind: (typeof doubtKinds)[number];
+  column: string;
+  /** The column's letter. */
+  letter?: string;
+  rows: number[];
+  example: string;
+};
 
 /** What makes a file an exported report instead of a plain table. */
 export type SheetFacts = {
   /** Set if the header is not simply the first row. */
   skip?: number;
   headerRows?: number;
-  /** What a title says about the amounts, such as 单位：万元. */
-  unit?: string;
+  /** The columns to which a heading or a title gives a unit such as 万元. Unless `isMoney`, it may not apply. */
+  units?: { column: string; factor: string; isMoney: boolean }[];
   /** The last few totals, subtotals and footers. */
   summaryRows: { row: number; label: string }[];
   /** The first few totals that are not the sum of their rows. */
@@ -67,8 +77,7 @@ export type SheetFacts = {
   merged: { column: string; isAmount: boolean }[];
   /** Columns with numbers that are displayed with leading zeros, each with an example. */
   codes: { column: string; stored: string; displayed: string }[];
-  /** Codes with spaces around them, and numbers that have lost digits in Excel. `rows` are the first few. */
-  doubts?: { kind: (typeof doubtKinds)[number]; column: string; rows: number[]; example: string }[];
+  doubts?: SheetDoubt[];
 };
 
 /** The label of a total row that has none. */

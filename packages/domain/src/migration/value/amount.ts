@@ -45,12 +45,17 @@ export const multiplyAmounts = (a: Amount, b: Amount): Amount => ({
 
 const displayed = /^([-(]?) ?\p{Sc}? ?(-?)((?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?) ?元?([-)]?)$/u;
 
-/** Also reads an amount as a sheet displays it, such as `¥1,200.00`, `（300）` or `300-`. */
+/** Also reads an amount as a sheet displays it, such as `¥1,200.00`, `（300）`, `−300` or `300-`. */
 export const parseDisplayedAmount = (text: string): Amount | undefined => {
   const plain = parseAmount(text);
   if (plain) return plain;
   const [, before = '', inner = '', digits = '', after = ''] =
-    displayed.exec(text.normalize('NFKC').trim()) ?? [];
+    displayed.exec(
+      text
+        .normalize('NFKC')
+        .replace(/[−–—](?=.*\d)|(?<=\d.*)[−–—]/, '-')
+        .trim(),
+    ) ?? [];
   const sign = before + inner + after;
   return ['', '-', '()'].includes(sign) ? parseAmount((sign && '-') + digits.replaceAll(',', '')) : undefined;
 };

@@ -15,7 +15,8 @@ const withoutFloatError = (amount: Amount, scale: number): Amount | undefined =>
   return shown.units % 10n ** BigInt(shownScale - scale) === 0n ? roundAmount(shown, scale) : undefined;
 };
 
-const amountIn = (text: string, scale: number | undefined): string => {
+/** `scale`: the decimals that its column keeps. */
+export const amountIn = (text: string, scale: number | undefined): string => {
   const isDisplayed = /[^\d.eE+-]|-$/.test(text);
   if (!isDisplayed && text.length <= excelDigits) return text;
   const amount = isDisplayed ? parseDisplayedAmount(text) : parseAmount(text);

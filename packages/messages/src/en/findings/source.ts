@@ -117,7 +117,7 @@ export const source = {
   'link.sshFailed': 'Cannot reach the database through SSH: {detail}',
   'freeze.expired': 'The freeze reached its limit, and the system has accepted writes again.',
   'sheet.reading.unit':
-    '{table} states amounts in "{unit}". They are migrated as written, unless a conversion is listed.',
+    'By its heading or title, {table} states {column} in units of {factor}, and the plan does not multiply it by that.',
   'sheet.reading.total':
     'These rows of {table} have no label and equal the sum above them, so they are left out as totals: {rows}.',
   'sheet.reading.once':
@@ -125,10 +125,33 @@ export const source = {
   'sheet.reading.filled':
     'A number in {table} {column} that is merged over several rows is counted for each of them.',
   'sheet.reading.spaces':
-    'Codes in {table} {column} have spaces around them, so "{example}" with and without them are different codes. First rows: {rows}.',
+    'Codes in {table} {column} have spaces around them, so "{example}" with and without them are different codes. First cells: {cells}.',
   'sheet.reading.cut':
-    'Excel has dropped the last digits of long numbers in {table} {column}, such as {example}. First rows: {rows}.',
-  'sheet.correct.spaces': 'Remove the spaces in the sheet, or give the entry a rule with fix: trim.',
+    'Excel has dropped the last digits of long numbers in {table} {column}, such as {example}. First cells: {cells}.',
+  'sheet.reading.struck':
+    '{table} has rows or cells that are struck through, such as "{example}". First cells: {cells}.',
+  'sheet.reading.struck.omit':
+    'What is struck through in {table} is left out, such as "{example}". First cells: {cells}.',
+  'sheet.reading.struck.keep':
+    'What is struck through in {table} is migrated, such as "{example}". First cells: {cells}.',
+  'sheet.reading.uncalculated':
+    'Formulas in {table} {column} have not been calculated. First cells: {cells}.',
+  'sheet.reading.font':
+    '{table} {column} has symbols of the font {example} that cannot be read. First cells: {cells}.',
+  'sheet.reading.scale':
+    'In {table} {column}, the format {example} scales the number by another factor than its unit stands for. First cells: {cells}.',
+  'sheet.reading.currency':
+    '{table} {column} shows several currencies ({example}), but only its numbers are migrated. First cells: {cells}.',
+  'sheet.correct.unit':
+    'Give the value of {column} a `convert` with the factor {factor}. If the target keeps the same unit, use the factor 1.',
+  'sheet.correct.spaces':
+    'Remove the spaces in the sheet, or give the column a rule with fix: trim. To keep them, set `spaces: keep` in source.sheets.',
   'sheet.correct.cut': 'Export the column as text.',
+  'sheet.correct.struck':
+    'Delete them or remove the strikethrough, or set `struck: omit` or `struck: keep` in source.sheets.',
+  'sheet.correct.uncalculated': 'Open the file in Excel or WPS, and save it again.',
+  'sheet.correct.font': 'Type the characters in an ordinary font.',
+  'sheet.correct.scale': 'Give the cells a plain number format, and check their values.',
+  'sheet.correct.currency': 'Add a column for the currency, or set `currencies: mixed` in source.sheets.',
   'sheet.checkReading': 'If that is wrong, correct the file, source.sheets or the column’s conversion.',
 } as const;

@@ -75,7 +75,7 @@ export const databaseTableSchema = model('DatabaseTable', {
     .object({
       skip: z.number().optional(),
       headerRows: z.number().optional(),
-      unit: z.string().optional(),
+      units: z.array(z.object({ column: z.string(), factor: z.string(), isMoney: z.boolean() })).optional(),
       summaryRows: z.array(z.object({ row: z.number(), label: z.string() })),
       wrongTotals: z.array(
         z.object({ row: z.number(), column: z.string(), stated: z.string(), summed: z.string() }),
@@ -87,6 +87,7 @@ export const databaseTableSchema = model('DatabaseTable', {
           z.object({
             kind: z.enum(doubtKinds),
             column: z.string(),
+            letter: z.string().optional(),
             rows: z.array(z.number()),
             example: z.string(),
           }),
