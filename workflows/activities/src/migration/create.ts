@@ -3,6 +3,7 @@ import { reconcile } from './accounting/reconcile.ts';
 import { barrier } from './barrier.ts';
 import { withCatchUp } from './catch-up-steps.ts';
 import { checkLoad } from './check-load.ts';
+import { checkSource } from './check-source.ts';
 import { checkTarget } from './check-target.ts';
 import { clearStaging } from './clear-staging.ts';
 import { compareAll } from './compare-all.ts';
@@ -22,7 +23,7 @@ import { withReload } from './reload/steps.ts';
 import { reverseSteps } from './reverse-steps.ts';
 import { rollbackSteps } from './rollback-steps.ts';
 import { setPace } from './set-pace.ts';
-import { checkFiles, withFileChecks } from './source-files.ts';
+import { withFileChecks } from './source-files.ts';
 import { withTargetSchema } from './target-steps.ts';
 import { verifyInvariants } from './verify-invariants.ts';
 import { verifyTable } from './verify-table.ts';
@@ -45,7 +46,7 @@ const engineSteps = (deps: StepDeps): MigrationStepActivities =>
     copyTables: copyTables(deps),
     verifyTables: verifyTables(deps),
     checkLoad: checkLoad(deps),
-    checkFiles: checkFiles(deps),
+    checkFiles: checkSource(deps),
     checkTarget: checkTarget(deps),
     reconcile: reconcile(deps),
     compareAll: compareAll(deps),

@@ -43,7 +43,7 @@ export const withLimit = <T extends Caveats>(caveats: T, limit: Message): T =>
     ? caveats
     : { ...caveats, limits: [asEvidence(limit), ...caveats.limits] };
 
-const limitProof = async (deps: StepDeps, of: RunRef, limit: Message): Promise<void> => {
+export const limitProof = async (deps: StepDeps, of: RunRef, limit: Message): Promise<void> => {
   const scope = await lastMeasured(deps, of, 'scope');
   if (!scope?.coverage) return;
   const coverage = withLimit(scope.coverage, limit);
@@ -69,7 +69,7 @@ export const withFileChecks = (deps: StepDeps, steps: MigrationStepActivities): 
   const checked =
     <Ref extends RunRef>(step: (of: Ref) => Promise<StepResult>) =>
     async (of: Ref): Promise<StepResult> => {
-      const result = await steps.checkFiles(of);
+      const result = await checkFiles(deps)(of);
       return result.verdict === 'passed' ? step(of) : result;
     };
   return {

@@ -51,6 +51,7 @@ export const enterPhase = (draft: Draft, phase: Phase): void => {
   state.record.phases.push(beginPhase(state.record.terms, phase, now));
   state.epoch += 1;
   state.done = [];
+  delete state.isSignOffAsked;
   emit({ kind: 'phase-entered', data: { phase } });
   onEntry[phase]?.(draft);
 };

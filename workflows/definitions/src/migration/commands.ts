@@ -155,7 +155,9 @@ export const handleCommand = (draft: Draft, command: MigrationCommand): void => 
     case 'request-sign-off':
       delete record.isSignOffDue;
       emit({ ...about, kind: 'sign-off-requested' });
-      requestApproval(draft, 'reconciliation');
+      if (state.asksUnchecked) requestApproval(draft, 'reconciliation');
+      else state.isSignOffAsked = true;
+      delete state.asksUnchecked;
       return;
     case 'finish-hypercare':
       record.finish = { at, by: about.actor };

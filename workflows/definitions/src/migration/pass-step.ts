@@ -3,12 +3,12 @@
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
 import { completeCutoverStep } from './cutover.ts';
 import type { Draft } from './draft.ts';
-import { requestSignOff } from './gates.ts';
+import { requestApproval, requestSignOff } from './gates.ts';
 import { rollbackStepNow } from './hypercare.ts';
-import type { Work } from './keys.ts';
+import { keyOf, type Work } from './keys.ts';
 import { completeRollbackStep, endRollbackCancellation, resolveInterruptedRollback } from './rollback.ts';
 import { addReverse, addRound } from './rounds.ts';
-import { cutoverStepOf } from './work.ts';
+import { afterSignOff, cutoverStepOf } from './work.ts';
 
 const endRehearsal = ({ state: { record }, now, emit }: Draft): void => {
   const rehearsal = record.rehearsals.at(-1);
@@ -72,6 +72,13 @@ export const passStep = (draft: Draft, work: Work, counts: Record<string, number
       return;
     case 'reconcile':
       requestSignOff(draft);
+      return;
+    case 'checkTarget':
+      if (!state.isSignOffAsked) return;
+      delete state.isSignOffAsked;
+      // They run again after the signature.
+      state.done = state.done.filter((key) => afterSignOff.every((one) => keyOf(state, one) !== key));
+      requestApproval(draft, 'reconciliation');
       return;
     case 'applyReverse':
       addReverse(draft, counts);

@@ -1,5 +1,10 @@
 import { patched } from '@temporalio/workflow';
-import type { WorkflowState } from './state.ts';
+import type { ReducerEvent, WorkflowState } from './state.ts';
+
+export const withChecksBeforeSignOff = (state: WorkflowState, event: ReducerEvent): WorkflowState =>
+  event.type === 'command' && event.command.name === 'request-sign-off' && !patched('checks-before-sign-off')
+    ? { ...state, asksUnchecked: true }
+    : state;
 
 /** Gives a run that an earlier release opened the checks added since, from the first event after the upgrade. */
 export const withFullChecks = (state: WorkflowState): WorkflowState => {

@@ -124,6 +124,10 @@ test('the customer is asked to sign a trial load only on request', () => {
   expect(game.record().approvals.map(({ gate }) => gate)).toEqual(['load']);
   expect(nextCommands(game.record(), lead)).toContain('request-sign-off');
   game.say('request-sign-off', {});
+  expect(stepsOf(game, failing('checkFiles'))).toEqual(['checkFiles']);
+  expect(game.record().approvals, 'nobody is asked to sign what cannot go on').toHaveLength(1);
+  game.say('retry', {});
+  expect(stepsOf(game)).toEqual(['checkFiles', 'checkTarget']);
   expect(game.record().approvals.at(-1)).toMatchObject({ gate: 'reconciliation', state: 'pending' });
   expect(game.say('request-sign-off', {})).toBe('phase.noSignOffDue');
 });

@@ -32,6 +32,10 @@ export type WorkflowState = {
   quietUntil?: number;
   /** After a restart before the cutover: the databases have yet to confirm that users are on the old system. */
   isUnconfirmed?: true;
+  /** The customer is asked to sign once both sides have been checked again. */
+  isSignOffAsked?: true;
+  /** Set while a history is replayed that asked the customer at once. */
+  asksUnchecked?: true;
   /** Whether there is progress that the read model does not show yet. */
   unshown: boolean;
   shownAt: number;

@@ -148,8 +148,8 @@ export const isLoadComplete = (state: WorkflowState): boolean =>
   isChecked(state) &&
   firstUnfinished(state, afterChecks(state.record)).length === 0;
 
-/** Either side may have changed while the signature was awaited. */
-const afterSignOff: StepName[] = ['checkFiles', 'checkTarget'];
+/** Either side may have changed while the signature, or the request for it, was awaited. */
+export const afterSignOff: StepName[] = ['checkFiles', 'checkTarget'];
 
 const isSignedOff = (record: MigrationRecord): boolean =>
   gateOf(record, 'reconciliation')?.state === 'approved';
@@ -202,7 +202,10 @@ const phaseWork = (state: WorkflowState, now: number): Work[] => {
         ...(followsFirst(record) ? roundsDue(state, now) : verificationWork(state)),
       ];
     case 'reconciliation':
-      return firstUnfinished(state, isSignedOff(record) ? afterSignOff : ['reconcile']);
+      return firstUnfinished(
+        state,
+        isSignedOff(record) || state.isSignOffAsked ? afterSignOff : ['reconcile'],
+      );
     case 'delta':
       return catchUpWork(state, now);
     case 'go-no-go':

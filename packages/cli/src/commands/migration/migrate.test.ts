@@ -641,7 +641,7 @@ test('a limited proof names its limits, and is never just "proven"', async () =>
   const coverage = { counts, limits: [{ evidence: 'Columns may be hidden.' }], notices: [] };
   api.reply({ body: report() }, { body: { ...proof('passed'), coverage } });
   const { code, out } = await perennial('prove', 'M-1');
-  expect(code).toBe(0);
+  expect(code).toBe(1);
   expect(out).toContain(
     'columns: 2 of 3 compared, 0 not migrated, 1 not verified\n! limit: Columns may be hidden.',
   );

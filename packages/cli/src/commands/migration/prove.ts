@@ -123,11 +123,12 @@ export const addProve: AddCommands = (migrate, cli) => {
         numbersClaim(proof),
         sealClaim(report),
       ];
-      const proven = claims.every(({ holds }) => holds) && proof.verdict === 'passed';
-      const refuted = claims.some(({ holds }) => holds === false) || proof.verdict !== 'inconclusive';
+      const holds = claims.every((claim) => claim.holds) && proof.verdict === 'passed';
+      const refuted = claims.some((claim) => claim.holds === false) || proof.verdict !== 'inconclusive';
       const limited = (proof.coverage?.limits.length ?? 0) > 0;
-      const success = limited ? 'migration.provenWithLimits' : 'migration.proven';
-      const conclusion = t(proven ? success : refuted ? 'migration.notProven' : 'migration.inconclusive');
+      const proven = holds && !limited;
+      const partly = limited ? 'migration.provenWithLimits' : 'migration.proven';
+      const conclusion = t(holds ? partly : refuted ? 'migration.notProven' : 'migration.inconclusive');
       cli.printResult({ no, proven, limited, claims, proof }, () =>
         paragraphs(
           resultsTable(proof),

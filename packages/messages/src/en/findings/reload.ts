@@ -16,8 +16,12 @@ export const reload = {
   'reload.filesDiffer': 'Source files were changed, added or removed after the run began: {files}.',
   'reload.approvalVoid':
     '{why} Approvals do not cover them. Reload {no} to use them, or restore the files and retry.',
+  'reload.sourceChanged':
+    'The source has changed since it was loaded, in {tables}. Reload {no} to include the changes, or revert them and retry.',
+  'reload.sourceGone':
+    'The source could not be read at the sign-off. The proof holds as of {time}, and does not cover later entries in the old system.',
   'reload.rowsDiffer': 'Rows of {table} were changed, added or deleted after the load.',
-  'reload.notAsSigned': '{why} The signed reconciliation does not cover this.',
+  'reload.notAsSigned': '{why} The reconciliation does not cover this.',
   'reload.notAsSigned.remedy':
     'Revert the changes and retry, or accept the risk if users have begun to work in the new system.',
   'reload.parentMissing': '{column} refers to the old key {key}, which {parent} has not loaded.',

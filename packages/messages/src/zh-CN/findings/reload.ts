@@ -15,8 +15,11 @@ export const reload = {
   'reload.repeated.remedy': '请中止本次迁移，改为重新载入 {no}；如确属不同记录，可接受此风险。',
   'reload.filesDiffer': '迁移开始后，以下源文件有修改、新增或删除：{files}。',
   'reload.approvalVoid': '{why}审批不涵盖这些变动。如需采用，请重新载入 {no}；否则请恢复原文件后重试。',
+  'reload.sourceChanged':
+    '载入后，源库中 {tables} 的数据有变动。如需迁入这些变动，请重新载入 {no}；否则请撤销变动后重试。',
+  'reload.sourceGone': '签署时无法读取源库。核验结论截至 {time}，不涵盖旧系统此后录入的数据。',
   'reload.rowsDiffer': '载入后，{table} 中的数据已被修改、新增或删除。',
-  'reload.notAsSigned': '{why}已签署的对账单不涵盖这些改动。',
+  'reload.notAsSigned': '{why}对账单不涵盖这些改动。',
   'reload.notAsSigned.remedy': '请撤销改动后重试；如用户已开始使用新系统，可接受此风险。',
   'reload.parentMissing': '{column} 引用的旧键 {key} 不在 {parent} 已载入的数据中。',
   'reload.notLoaded': '{table} 尚未正式载入，演练中的隔离行不能修正或重试。请更正源数据或方案后重新载入。',

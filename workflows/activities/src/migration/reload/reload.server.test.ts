@@ -163,6 +163,17 @@ test('the check after the signature finds changed, deleted and dropped rows', as
   }
 });
 
+test('the check after the signature finds a row that was entered in the old system, and goes on without that system', async () => {
+  const { old, open } = await world();
+  const run = await finish(await open());
+  for (const step of ['compareAll', 'checkFiles']) expect(await run.step(step)).toEqual([]);
+  await old.sql("INSERT INTO customer VALUES ('C3', 'Three')");
+  expect(await refusal(run.step('checkFiles'))).toMatch(/source has changed.*customers.*Reload/);
+  old.url = old.url.replace(/\/[^/]+$/, '/gone');
+  expect(await run.step('checkFiles')).toEqual([]);
+  expect(JSON.stringify(run.measured.at(-1).coverage.limits)).toContain('The proof holds as of');
+});
+
 test('a reload keeps a later run’s rows in a table that it had to itself, and sees references that a mapping shows', async () => {
   const { fresh, open } = await world();
   await fresh.sql(
