@@ -59,6 +59,10 @@ const readSheets = async (database, files, earlier) => {
   if (earlier) await pick(page.locator('#content'), '沿用已有迁移的映射', earlier);
   await its().inspect('go-live-sheets');
   await button(page, '读取表格').click();
+  if (earlier) {
+    await expect.poll(() => page.getByLabel('kind 的固定值').inputValue(), longWait).toBe('客户');
+    await button(page, '使用这些值').click();
+  }
   await button(page, '映射 物料').waitFor(longWait);
 };
 
@@ -73,7 +77,6 @@ const start = async () => {
 const reloadWith = async (file) => {
   const form = await openForm(its().page, '重新载入');
   await drop(form, [file]);
-  await form.getByText('已保存为').waitFor();
   await button(form, '重新载入').click();
   await form.waitFor({ state: 'detached', ...longWait });
 };
@@ -189,7 +192,7 @@ test('a load after the sign-off needs a new approval', { timeout }, async () => 
     .toMatchObject([{ gate: 'load', state: 'pending' }]);
 });
 
-test('a second customer reuses the mapping, with nothing to edit', { timeout }, async () => {
+test('a second customer reuses the mapping, and only confirms its constants', { timeout }, async () => {
   await its().visits.become('administrator');
   const page = await its().visits.open('/inbox');
   await menuEntry(page, '客户').click();

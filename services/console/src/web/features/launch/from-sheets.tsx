@@ -1,5 +1,5 @@
 /** Starts a migration's plan from exported sheets, with a new mapping or that of an earlier migration. */
-import { CloseButton, Group, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { editYaml, readYaml } from '@perennial/domain/input/yaml/edit';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { planFormMessages } from '@perennial/messages/plan-form';
@@ -13,10 +13,12 @@ import { bind, type Json } from '../../parts/form/bind.ts';
 import type { Field } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Section } from '../../parts/report-table.tsx';
+import { ChosenFiles } from './chosen-files.tsx';
 import { useConnectionField } from './connection-field.ts';
-import { FileDrop } from './file-drop.tsx';
 import { joining } from './joining.ts';
 import { entriesOf, type WrittenPlan, withoutEntries } from './mapping/tables.ts';
+import { constantsIn, ReusedConstants } from './reused-constants.tsx';
+import { withNewDates } from './sheet-names.ts';
 import { connectionOf, useSending } from './uploads.tsx';
 
 /** Each attempt has its own upload, so that a file that was taken out is not read. */
@@ -40,24 +42,8 @@ export const FromSheets = ({ onDraft }: { onDraft: (text: string) => void }) => 
     queryFn: () => fetchAllPages((page) => api.get('/v1/migrations', { query: page })),
   });
   const earlier = runs.data?.filter(({ terms, outcome }) => terms.loadOnly && outcome !== 'aborted') ?? [];
-  const others = (some: readonly File[]): File[] =>
-    files.filter(({ name }) => some.every((one) => one.name !== name));
-  const drop = () => (
-    <FileDrop onFiles={(added) => setFiles([...others(added), ...added])}>
-      {files.map((file) => (
-        <Group key={file.name} gap={4}>
-          <Text size="sm" translate="no">
-            {file.name}
-          </Text>
-          <CloseButton
-            size="sm"
-            aria-label={p('removeEntry', { table: file.name })}
-            onClick={() => setFiles(others([file]))}
-          />
-        </Group>
-      ))}
-    </FileDrop>
-  );
+  const [unconfirmed, setUnconfirmed] = useState<string>();
+  const drop = () => <ChosenFiles files={files} onChange={setFiles} />;
   const fields: Field[] = [
     { kind: 'slot', name: 'files', label: '', render: drop },
     { kind: 'entry', of: 'sites', name: 'site', label: t('common.site'), half: true },
@@ -77,28 +63,40 @@ export const FromSheets = ({ onDraft }: { onDraft: (text: string) => void }) => 
       hint: p('sheets.notInServiceHint'),
     },
   ];
-  const draft = async ({ earlier: no, ...values }: Json): Promise<string> => {
+  const draft = async ({
+    earlier: no,
+    ...values
+  }: Json): Promise<{ text: string; hasConstants?: boolean }> => {
     if (files.length === 0) throw new Error(p('sheets.noFiles'));
     const reused =
       typeof no === 'string' ? await api.get('/v1/migrations/{no}/plan', { params: { no } }) : undefined;
     const upload = uploadName(String(values.site));
-    await sending.mutateAsync({ upload, files, known: filesRead(reused?.plan ?? {}) });
+    const names = files.map(({ name }) => name);
+    const { mapping, known } = withNewDates(reused?.text ?? '', filesRead(reused?.plan ?? {}), names);
+    await sending.mutateAsync({ upload, files, known });
     const source = { kind: 'files', connection: connectionOf(upload), timeZone };
-    const body = { ...values, source, loadOnly: true, mapping: reused?.text };
+    const body = { ...values, source, loadOnly: true, mapping: mapping || undefined };
     const { text } = await joining(body, (idempotencyKey) =>
       postForm('/v1/migrations/draft', { body, idempotencyKey }),
     );
+    if (reused) return { text, hasConstants: constantsIn(text).length > 0 };
     // A draft guesses from names alone. The table's form knows more, and shows its guesses beside the values.
     const plan = readYaml(text) as WrittenPlan;
-    return reused ? text : editYaml(text, plan, withoutEntries(plan, entriesOf(plan)));
+    return { text: editYaml(text, plan, withoutEntries(plan, entriesOf(plan))) };
   };
+  if (unconfirmed)
+    return (
+      <Section title={p('sheets.constants')}>
+        <ReusedConstants text={unconfirmed} onDone={onDraft} />
+      </Section>
+    );
   return (
     <Section title={p('sheets.title')}>
       <FieldsForm
         form={bind(fields, { target: { kind: 'postgres' }, notInService: true })}
         button={p('sheets.read')}
         send={draft}
-        onDone={onDraft}
+        onDone={({ text, hasConstants }) => (hasConstants ? setUnconfirmed : onDraft)(text)}
       />
       <Text size="sm" c="dimmed">
         {p('empty.migration')}

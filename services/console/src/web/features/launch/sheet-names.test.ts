@@ -1,5 +1,17 @@
 import { expect, test } from 'vitest';
-import { storedNames } from './sheet-names.ts';
+import { storedNames, withNewDates } from './sheet-names.ts';
+
+test('a reused mapping follows the date in a file’s name', () =>
+  expect(
+    withNewDates(
+      'from: 客户_20261231, 物料',
+      ['客户_20261231', '物料'],
+      ['客户_20270104.csv', '物料(1).csv'],
+    ),
+  ).toEqual({
+    mapping: 'from: 客户_20270104, 物料',
+    known: ['客户_20270104', '物料'],
+  }));
 
 test.each([
   [

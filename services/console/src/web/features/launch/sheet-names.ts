@@ -8,6 +8,21 @@ export const baseName = (file: string): string => file.replace(extension, '');
 
 const stemOf = (name: string): string => name.replaceAll(decorations, '');
 
+const undated = (name: string): string => name.replaceAll(/\d{6,}/g, '#');
+
+/** A reused mapping follows the date in a file's name, so that the file keeps it. Returns the mapping and its file names. */
+export const withNewDates = (mapping: string, known: readonly string[], files: readonly string[]) => {
+  const nameOf = (old: string): string => {
+    const [only, another] = files.map(baseName).filter((name) => undated(name) === undated(old));
+    const isAlone = new Set(known.filter((name) => undated(name) === undated(old))).size === 1;
+    return only && !another && isAlone ? only : old;
+  };
+  return {
+    mapping: known.reduce((text, old) => text.replaceAll(old, () => nameOf(old)), mapping),
+    known: known.map(nameOf),
+  };
+};
+
 /** The name to store each file under: `客户(1).xlsx` replaces the known `客户`, unless something else could be meant too. */
 export const storedNames = (files: readonly string[], known: readonly string[]): string[] =>
   files.map((file) => {

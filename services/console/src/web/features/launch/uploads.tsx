@@ -91,6 +91,16 @@ export const useSending = () => {
   return { ...sending, percent };
 };
 
+/** Returns a function that puts files in the place of an upload's files with like names. */
+export const useReplacingFiles = (): ((upload: string, files: readonly File[]) => Promise<unknown>) => {
+  const [client, sending] = [useQueryClient(), useSending()];
+  return async (upload, files) => {
+    const { items } = await client.fetchQuery(uploadsQuery);
+    const known = items.filter((file) => file.upload === upload).map(({ name }) => baseName(name));
+    return sending.mutateAsync({ upload, files, known });
+  };
+};
+
 /** With `only`, just that upload is listed, and new files go there. */
 export const SourceUploads = ({ only }: { only?: string | undefined }) => {
   const d = useMessages(deliveryMessages);

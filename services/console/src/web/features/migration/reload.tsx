@@ -5,7 +5,7 @@ import { hasBegunLoad } from '@perennial/domain/migration/run/load/rules';
 import { reloadMessages, replacedCounts } from '@perennial/messages/reload';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { Suspense, useState } from 'react';
+import { useState } from 'react';
 import { postForm } from '../../api/client.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
@@ -14,7 +14,7 @@ import { FieldsForm } from '../../parts/form/form.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { useNumber } from '../../parts/number.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { LazyUploads, planField } from '../launch/index.ts';
+import { ChosenFiles, planField, useReplacingFiles } from '../launch/index.ts';
 import { type MigrationDetail, planQuery } from './queries.ts';
 
 type Props = { run: MigrationDetail };
@@ -28,6 +28,8 @@ const ReloadForm = ({ run, close }: Props & { close: () => void }) => {
   const client = useQueryClient();
   const navigate = useNavigate();
   const { data, error } = useQuery(planQuery(run.no));
+  const [files, setFiles] = useState<File[]>([]);
+  const replaceFiles = useReplacingFiles();
   if (error) return <Failed error={error} />;
   if (!data) return <Loading />;
   const upload = uploadOf(data.plan);
@@ -41,13 +43,14 @@ const ReloadForm = ({ run, close }: Props & { close: () => void }) => {
   return (
     <Stack>
       <Text size="sm">{r(hasBegunLoad(run) || run.outcome ? 'aboutLoad' : 'aboutRehearsal')}</Text>
-      <Suspense fallback={<Loading />}>{upload ? <LazyUploads only={upload} /> : null}</Suspense>
+      {upload ? <ChosenFiles files={files} onChange={setFiles} /> : null}
       <FieldsForm
         form={form}
         button={r('reload')}
-        send={(body, idempotencyKey) =>
-          postForm('/v1/migrations/{no}/reload', { params: { no: run.no }, body, idempotencyKey })
-        }
+        send={async (body, idempotencyKey) => {
+          if (upload && files.length > 0) await replaceFiles(upload, files);
+          return postForm('/v1/migrations/{no}/reload', { params: { no: run.no }, body, idempotencyKey });
+        }}
         onDone={({ no }) => {
           close();
           void client.invalidateQueries({ queryKey: ['migration', run.no] });

@@ -1,3 +1,0 @@
-import { lazy } from 'react';
-
-export const LazyUploads = lazy(async () => ({ default: (await import('./uploads.tsx')).SourceUploads }));
