@@ -15,7 +15,8 @@ export const isNotAdditive = (name: string): boolean => notAdditive.test(spaced(
 
 export const isAmountName = (name: string): boolean => amount.test(spaced(name)) && !isNotAdditive(name);
 
-export const isNumeric = ({ kind }: ColumnInfo): boolean => ['integer', 'decimal', 'float'].includes(kind);
+export const isNumeric = ({ kind }: Pick<ColumnInfo, 'kind'>): boolean =>
+  ['integer', 'decimal', 'float'].includes(kind);
 
 export const isFractional = ({ kind, scale }: ColumnInfo): boolean =>
   kind === 'float' || (kind === 'decimal' && scale !== 0);

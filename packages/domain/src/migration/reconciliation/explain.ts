@@ -91,3 +91,25 @@ export const explainTotal = (total: ColumnTotal, given: TotalFacts): ReportTotal
     explained,
   };
 };
+
+const withoutUnit = (title: string): string =>
+  title.replace(/\s*[(（][^()（）]*[万千亿][^()（）]*[)）]|[十百千万亿]+元/, '');
+
+/** For a source in 万元, which the plan converts. Both sides are shown in yuan, so the conversion is no difference. */
+export const explainInYuan = (
+  total: ColumnTotal,
+  { factor = '1', source, measured, ...facts }: TotalFacts,
+): ReportTotal => {
+  const converted = (amount: Amount): Amount => multiplyAmounts(amount, parseAmount(factor) ?? zeroAmount);
+  const title = { zh: withoutUnit(total.title.zh), en: withoutUnit(total.title.en) };
+  return explainTotal(
+    { ...total, title },
+    {
+      ...facts,
+      source: source && parseAmount(shortText(converted(source), facts.target?.scale ?? 0)),
+      measured: Object.fromEntries(
+        Object.entries(measured).map(([cause, amount]) => [cause, converted(amount)]),
+      ),
+    },
+  );
+};

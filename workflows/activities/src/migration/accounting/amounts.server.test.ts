@@ -17,6 +17,10 @@ const source = await aPostgres(
   insert into settled values ('F1', 'K1', 9000), ('F2', 'K2', 350), ('F3', 'K2', 350);
   create function owed_by(text) returns numeric language sql as 'select sum(owed) from settled where customer = $1';
   create view by_function as select code, owed_by(code) as owed from customer;
+  create table 仓库20270104 (编码 text primary key, 名称 text);
+  insert into 仓库20270104 values ('01', '成品库'), ('02', '待检库'), ('03', '退货库');
+  create table 期初库存 (id int primary key, 仓库编码 text, 物料编码 text, 物料名称 text, 批号 text, 数量 int);
+  insert into 期初库存 values (1, '01', '01001', '导管', 'L1', 100), (2, '02', '01001', '导管', 'L1', 30), (3, '03', '01001', '导管', 'L1', 4);
   create table lots (id int primary key, item_code text, lot_no text, qty int);
   insert into lots values (1, 'A', 'L1', 5), (2, 'A', 'L1', 2), (3, 'B', 'L1', 4)`,
 );
@@ -24,7 +28,9 @@ const target = await aPostgres(postgres);
 const load = async (mapping) => {
   await target.sql(`drop schema if exists perennial, public cascade; create schema public;
     create table party (code text primary key, owed numeric check (owed <> 350));
-    create table stock (id int primary key, item int, lot text, qty int)`);
+    create table stock (id int primary key, item int, lot text, qty int, store int);
+    create table store (id int primary key, code text); insert into store values (7, '01'), (8, '02'), (9, '03');
+    create table place (code text primary key, name text)`);
   const result = await accountedRun(source, target, mapping);
   expect(result.stops[0], result.stops.join()).not.toBe('probe failed');
   return result;
@@ -116,6 +122,31 @@ test('stock is listed by item and lot, with the old codes for new ids', async ()
     ['A', 'L1', '7', '7'],
     ['B', 'L1', '4', '4'],
   ]);
+});
+
+test.each([
+  [
+    { targetLookup: { table: 'store', by: ['code'], key: [{ from: '仓库编码' }], value: 'id' } },
+    ['01 成品库 / 01001 导管 / L1: 100', '02 待检库 / 01001 导管 / L1: 30', '03 退货库 / 01001 导管 / L1: 4'],
+  ],
+  [
+    { codes: { of: { from: '仓库编码' }, map: { '01': '7', '02': '8', '03': '8' } } },
+    ['01 成品库 / 01001 导管 / L1: 100', '02 待检库, 03 退货库 / 01001 导管 / L1: 34'],
+  ],
+])('stock is listed by warehouse, item and lot, with their names: %j', async (value, lines) => {
+  const copied = (columns) => Object.entries(columns).map(([to, from]) => ({ to, value: { from } }));
+  const stock = [...copied({ id: 'id', item: '物料编码', lot: '批号', qty: '数量' }), { to: 'store', value }];
+  const { run, reconciliation } = await load({
+    tables: [
+      { name: 'place', from: '仓库20270104', to: 'place', columns: copied({ code: '编码', name: '名称' }) },
+      { name: 'stock', from: '期初库存', to: 'stock', columns: stock },
+    ],
+  });
+  expect(reconciliation.totals[0].rows.map(({ group, target }) => `${group.join(' / ')}: ${target}`)).toEqual(
+    lines,
+  );
+  await target.sql('update stock set store = 15 - store where id < 3');
+  expect(await limitsOf(run)).toEqual([expect.stringContaining('stock.qty is not confirmed')]);
 });
 
 test('a quantity that only goes into a text limits the proof', async () => {

@@ -1,4 +1,4 @@
-/** Breaks an equal total down by customer or by lot. The target's side is read back from the target. */
+/** Breaks an equal total down by customer, or by warehouse, item and lot. The target's side is read back from the target. */
 
 import {
   groupsOfWritten,
@@ -8,28 +8,41 @@ import {
 import { readIdMap } from '@perennial/connectors/database/mapping/id-map';
 import { aggregateRows } from '@perennial/connectors/database/query/aggregate';
 import type { TablePlan } from '@perennial/domain/migration/plan/rules';
-import { breakdownOf, type GroupColumn } from '@perennial/domain/migration/reconciliation/breakdown';
+import {
+  breakdownOf,
+  type GroupColumn,
+  nameSourceOf,
+} from '@perennial/domain/migration/reconciliation/breakdown';
 import { significantDecimals } from '@perennial/domain/migration/reconciliation/explain';
 import type { Origin } from '@perennial/domain/migration/reconciliation/origins';
 import type { ReportTotal } from '@perennial/domain/migration/report/rules';
 import type { MeasuredTotal } from '@perennial/domain/migration/report/totals';
 import { compareTotal, maxTotalRows } from '@perennial/domain/migration/report/totals';
 import type { Field } from '@perennial/domain/migration/row/rules';
-import { amountText, parseAmount, roundAmount, zeroAmount } from '@perennial/domain/migration/value/amount';
+import {
+  amountText,
+  multiplyAmounts,
+  parseAmount,
+  roundAmount,
+  zeroAmount,
+} from '@perennial/domain/migration/value/amount';
+import { loadTargetLookups } from '../mapping/target-lookups.ts';
 import { tablePlanOf } from '../open-table.ts';
 import type { OpenRun } from '../run-context.ts';
 import type { CountedRun } from './context.ts';
 
 const { signal } = new AbortController();
 
-/** The source's codes, by the new ids that the run has given them. */
-const codesOf = async (
+/** What the target holds for each of the source's codes. Empty if it holds the codes themselves. */
+const targetValuesOf = async (
   run: OpenRun,
-  { ids: name }: GroupColumn,
-): Promise<Map<string, string> | undefined> => {
-  if (name === undefined) return undefined;
+  entry: TablePlan,
+  { ids: name, lookup, map = {} }: GroupColumn,
+): Promise<[string, string | null][]> => {
+  if (lookup !== undefined) return [...((await loadTargetLookups(run, entry)).get(lookup) ?? [])];
+  if (name === undefined) return Object.entries(map);
   const ids = await readIdMap(run.target, { run: run.run, name, table: tablePlanOf(run.plan, name).to });
-  return new Map([...(ids ?? [])].map(([key, id]) => [id, String(JSON.parse(key))]));
+  return [...(ids ?? [])].map(([key, id]) => [String(JSON.parse(key)), id]);
 };
 
 /** Lookups may ignore case and padding, and a numeric column drops leading zeros. */
@@ -41,11 +54,58 @@ const comparable = (code: Field | undefined): string =>
         .replace(/^0+(?=\d+$)/, '')
     : '';
 
+const namesOf = async (
+  { run, plan, source, rows }: CountedRun,
+  column: GroupColumn,
+): Promise<Map<string, Field | undefined>> => {
+  const readable = source.tables.filter(({ name }) =>
+    rows.some((one) => one.table === name && one.rows <= maxTotalRows),
+  );
+  const names = nameSourceOf(plan, readable, column);
+  if (!names) return new Map();
+  const pairs = await aggregateRows(
+    run.source,
+    { from: names.table, groupBy: [names.code, names.name], sum: [] },
+    signal,
+  );
+  return new Map(pairs.flatMap(([code, name]) => (name ? [[comparable(code), name] as const] : [])));
+};
+
+type Label = (value: Field | undefined) => string | null;
+
+/** Gives a group one label on both sides: the source's codes with their names. Codes that the plan merges share it. */
+const labelsOf = async (
+  counted: CountedRun,
+  entry: TablePlan,
+  column: GroupColumn,
+  codes: readonly (Field | undefined)[],
+): Promise<{ source: Label; target: Label }> => {
+  const mapped = await targetValuesOf(counted.run, entry, column);
+  const inTarget = new Map(mapped.map(([code, value]) => [comparable(code), value]));
+  const names = await namesOf(counted, column);
+  const keyOf = (code: Field | undefined): string => comparable(inTarget.get(comparable(code)) ?? code);
+  const spellings = new Map(codes.map((code) => [comparable(code), code]));
+  const groups = Map.groupBy(
+    [...spellings.values()].filter((code) => typeof code === 'string'),
+    keyOf,
+  );
+  const named = (code: string): string => {
+    const name = names.get(comparable(code));
+    return typeof name === 'string' && name !== code ? `${code} ${name}` : code;
+  };
+  const labelOf = (key: string): string | undefined => groups.get(key)?.map(named).join(', ');
+  return {
+    source: (code) => labelOf(keyOf(code)) ?? null,
+    target: (value) => labelOf(comparable(value)) ?? (typeof value === 'string' ? value : null),
+  };
+};
+
 export const withBreakdown = async (
-  { run, plan, rows }: CountedRun,
+  counted: CountedRun,
   { total, result }: MeasuredTotal,
   { entry, origin, written }: { entry: TablePlan; origin: Origin; written: Written },
 ): Promise<ReportTotal> => {
+  const { run, plan, rows } = counted;
   const columns = breakdownOf(plan, entry, origin);
   const isLarge = rows.some((one) => one.entry === entry.name && one.rows > maxTotalRows);
   // People may have corrected a code in the quarantine.
@@ -56,16 +116,6 @@ export const withBreakdown = async (
   )
     return result;
   const groupedBy = columns.map(({ from }) => from);
-  const codes: (Map<string, string> | undefined)[] = [];
-  for (const column of columns) codes.push(await codesOf(run, column));
-  const spellings = new Map<string, (string | null)[]>();
-  const lineOf = (row: readonly Field[]): (string | null)[] => {
-    const group = row.slice(0, -1).map((code) => (typeof code === 'string' ? code : null));
-    const key = JSON.stringify(group.map(comparable));
-    if (!spellings.has(key)) spellings.set(key, group);
-    const sum = roundAmount(parseAmount(String(row.at(-1))) ?? zeroAmount, significantDecimals);
-    return [...(spellings.get(key) ?? group), amountText(sum)];
-  };
   const source = await aggregateRows(
     run.source,
     { from: origin.table, groupBy: groupedBy, sum: [origin.column] },
@@ -76,14 +126,37 @@ export const withBreakdown = async (
     written,
     columns.map(({ to }) => to),
   );
+  const labels: Awaited<ReturnType<typeof labelsOf>>[] = [];
+  for (const [i, column] of columns.entries())
+    labels.push(
+      await labelsOf(
+        counted,
+        entry,
+        column,
+        source.map((row) => row[i]),
+      ),
+    );
+  const factors = {
+    source: parseAmount(origin.factor ?? '1') ?? zeroAmount,
+    target: { units: 1n, scale: 0 },
+  };
+  const lineOf = (side: 'source' | 'target', row: readonly Field[]): (string | null)[] => [
+    ...labels.map((label, i) => label[side](row[i])),
+    amountText(
+      roundAmount(
+        multiplyAmounts(parseAmount(String(row.at(-1))) ?? zeroAmount, factors[side]),
+        significantDecimals,
+      ),
+    ),
+  ];
   const {
     verdict,
     groups,
     differing,
     rows: lines,
   } = compareTotal(total, {
-    source: source.filter((row) => row.at(-1) !== null).map(lineOf),
-    target: target.map((row) => lineOf(row.map((value, i) => codes[i]?.get(value ?? '') ?? value))),
+    source: source.filter((row) => row.at(-1) !== null).map((row) => lineOf('source', row)),
+    target: target.map((row) => lineOf('target', row)),
   });
   if (verdict === 'inconclusive') return result;
   return {

@@ -11,6 +11,7 @@ import { allExpressions } from '@perennial/domain/migration/expression/lookup';
 import type { ColumnTotal, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { isShared } from '@perennial/domain/migration/plan/shared-tables';
 import {
+  explainInYuan,
   explainTotal,
   significantDecimals,
   type TotalFacts,
@@ -175,13 +176,20 @@ export const measureColumnTotal = async (
   );
   const isFloat = [from.kind, to.kind].includes('float');
   const size = Math.abs(Number(amountText(source ?? zeroAmount))) + 1;
-  const result = explainTotal(total, {
+  const found: Awaited<ReturnType<typeof causesOf>> = origin
+    ? await causesOf(context, entry, origin)
+    : { measured: {}, otherwise: 'unexplained' };
+  const facts = {
     source,
     target,
     isInexact: context.source.engine === 'files' || isFloat,
     rounding: perRow * ledger(entry.name).read + (isFloat ? size * floatError : 0),
-    ...(origin ? await causesOf(context, entry, origin) : { measured: {}, otherwise: 'unexplained' }),
-  });
+    ...found,
+  };
+  const isSheetUnit = table.sheet?.units?.some(
+    (one) => one.column === from.name && one.factor === found.factor,
+  );
+  const result = isSheetUnit ? explainInYuan(total, facts) : explainTotal(total, facts);
   const named = { ...result, into: `${entry.to}.${to.name}` };
   const isEqual = result.verdict === 'passed' && result.differing === 0;
   return breaksDown && isEqual && origin
