@@ -1,4 +1,5 @@
 /** The proof of a run whose target is MySQL. The delivered rows are read there, and compared with their hashes. */
+
 import { copyCounters } from '@perennial/connectors/database/delivery/mirror';
 import { mirrorState } from '@perennial/connectors/database/delivery/mirror-state';
 import type { Jobs } from '@perennial/domain/migration/job/rules';
@@ -10,6 +11,7 @@ import type { StepDeps } from '../migration/deps.ts';
 import { loadName } from '../migration/open-run.ts';
 import { reportCheck } from '../migration/record-measured.ts';
 import type { OpenRun } from '../migration/run-context.ts';
+import { lastMeasured } from '../migration/scope.ts';
 
 type Proof = Jobs['prove']['answers'];
 type Asked = Jobs['prove']['asks'] & { tenant: string };
@@ -24,6 +26,11 @@ const fixedRows = async ({ reports }: StepDeps, { tenant, no }: Asked): Promise<
       ]),
   );
 
+const whyUndelivered = async (deps: StepDeps, asked: Asked): Promise<ReturnType<typeof evidenceOf>> =>
+  (await lastMeasured(deps, asked, 'delivery'))
+    ? evidenceOf('deliver.stagingGone', { no: asked.no })
+    : evidenceOf('deliver.pending', {});
+
 export const proveDelivery = async (deps: StepDeps, run: OpenRun, asked: Asked): Promise<Proof> => {
   const { stage, delivered, tables } = await mirrorState(run.target);
   return withPort(run, async (port): Promise<Proof> => {
@@ -31,7 +38,7 @@ export const proveDelivery = async (deps: StepDeps, run: OpenRun, asked: Asked):
     if (!delivered || successor) {
       const why = successor
         ? evidenceOf('deliver.replaced', { no: numberOf(successor) })
-        : evidenceOf('deliver.pending', {});
+        : await whyUndelivered(deps, asked);
       return { measured: [], results: [{ level: 'L2', id: 'delivery', verdict: 'inconclusive', ...why }] };
     }
     // The proof of the sequences reads the mirror.

@@ -2,7 +2,7 @@
 import { mirrorState } from '@perennial/connectors/database/delivery/mirror-state';
 import { tablesChanged } from '@perennial/connectors/database/reload/changed';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
-import { evidenceOf } from '@perennial/domain/migration/message';
+import { evidenceOf, explained } from '@perennial/domain/migration/message';
 import { signedRowsCheck } from '@perennial/domain/migration/run/sign-off';
 import { type CheckResult, checkId } from '@perennial/domain/migration/verdict/rules';
 import { evidenceIn, msg, type Text } from '@perennial/messages/message';
@@ -13,7 +13,7 @@ import type { StepDeps } from './deps.ts';
 import { stepOfTarget } from './open-run.ts';
 import { allLoads } from './reload/earlier-loads.ts';
 import type { OpenTarget } from './run-context.ts';
-import { passed, stepResultOf } from './step-result.ts';
+import { passed, stepResultOf, stopped } from './step-result.ts';
 import { writtenTables } from './written-tables.ts';
 
 const changed = (name: string, why: Text): CheckResult => ({
@@ -23,13 +23,14 @@ const changed = (name: string, why: Text): CheckResult => ({
   ...evidenceOf('reload.notAsSigned', { why }),
 });
 
-const inMysql = async (open: OpenTarget, signal: AbortSignal): Promise<CheckResult[]> => {
-  const { delivered } = await mirrorState(open.target);
-  if (!delivered) return [changed('delivery', msg('deliver.pending'))];
-  return deliveryChecks(delivered, await withPort(open, (port) => port.readBack(open.run), signal))
+const inMysql = async (
+  open: OpenTarget,
+  delivered: Record<string, number>,
+  signal: AbortSignal,
+): Promise<CheckResult[]> =>
+  deliveryChecks(delivered, await withPort(open, (port) => port.readBack(open.run), signal))
     .filter(({ verdict }) => verdict !== 'passed')
     .map((check) => changed(check.id, evidenceIn(briefEvidence(check))));
-};
 
 const inPostgres = async (open: OpenTarget): Promise<CheckResult[]> => {
   const loads = (await allLoads(open)).filter(({ run }) => run === open.run);
@@ -42,6 +43,8 @@ export const checkTarget =
   (deps: StepDeps): MigrationStepActivities['checkTarget'] =>
   (of) =>
     stepOfTarget(deps, of, async (open, { signal }) => {
-      const checks = await (open.plan.target.kind === 'mysql' ? inMysql(open, signal) : inPostgres(open));
+      const mirror = open.plan.target.kind === 'mysql' ? await mirrorState(open.target) : undefined;
+      if (mirror && !mirror.delivered) return stopped(explained('deliver.stagingGone', { no: of.no }));
+      const checks = await (mirror?.delivered ? inMysql(open, mirror.delivered, signal) : inPostgres(open));
       return checks.length === 0 ? passed() : stepResultOf(checks);
     });

@@ -79,11 +79,17 @@ export const beginExecution = <G extends string>(
 const isOpen = ({ state }: GateApproval<string> | Outcome): boolean =>
   state === 'pending' || state === 'approved';
 
+export const withdraw = <G extends string>(
+  draft: GateDraft<G>,
+  approval: GateApproval<G>,
+  reason: string,
+): void => {
+  approval.state = 'withdrawn';
+  queueSignal(draft, approval.no, { name: 'withdraw', body: { reason } });
+};
+
 export const withdrawAll = <G extends string>(draft: GateDraft<G>, reason: string): void => {
-  for (const approval of draft.state.record.approvals.filter(isOpen)) {
-    approval.state = 'withdrawn';
-    queueSignal(draft, approval.no, { name: 'withdraw', body: { reason } });
-  }
+  for (const approval of draft.state.record.approvals.filter(isOpen)) withdraw(draft, approval, reason);
 };
 
 /**

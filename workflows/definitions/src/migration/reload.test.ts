@@ -3,6 +3,7 @@ import { signOffCaveat } from '@perennial/domain/migration/run/sign-off';
 import { aBarePlan } from '@perennial/domain/migration/testing/a-bare-plan';
 import { expect, test } from 'vitest';
 import { nextCommands } from './next.ts';
+import { resumeMigration } from './resume-state.ts';
 import { aPlan, hash, lead, play, type Script } from './testing/play.ts';
 
 const staging = { connection: 'built-in' } as const;
@@ -130,4 +131,12 @@ test('the customer is asked to sign a trial load only on request', () => {
   expect(stepsOf(game)).toEqual(['checkFiles', 'checkTarget']);
   expect(game.record().approvals.at(-1)).toMatchObject({ gate: 'reconciliation', state: 'pending' });
   expect(game.say('request-sign-off', {})).toBe('phase.noSignOffDue');
+});
+
+test('after a restore, a pending sign-off is withdrawn until the delivered rows have been checked', () => {
+  const record = loaded().record();
+  const approvals = record.approvals.map(({ no, state }) => ({ no, state }));
+  const resumed = resumeMigration(record, approvals, Date.now());
+  expect(resumed.record.approvals.at(-1)).toMatchObject({ gate: 'reconciliation', state: 'withdrawn' });
+  expect(resumed.isSignOffAsked).toBe(true);
 });

@@ -1,10 +1,10 @@
 /** Rebuilds the state of a migration whose workflow was lost. The stored record may lack its last few steps. */
 import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
-import { msg, type Text } from '@perennial/messages/plain';
+import { english, msg, type Text } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import { draftOf } from '../flow/draft.ts';
-import { resumeGates } from '../flow/gates.ts';
+import { gateOf, resumeGates, withdraw } from '../flow/gates.ts';
 import { advance } from './advance.ts';
 import { initialState } from './apply.ts';
 import { catchUpAgain } from './checks.ts';
@@ -29,6 +29,14 @@ const interrupt = (draft: Draft, reason: Text): void => {
     });
 };
 
+/** No backup holds the staging database, so the customer is asked again once the delivered rows have been checked. */
+const postponeSignOff = (draft: Draft): void => {
+  const signOff = gateOf(draft.state.record, 'reconciliation');
+  if (signOff?.state !== 'pending') return;
+  withdraw(draft, signOff, english('run.workflowLost'));
+  draft.state.isSignOffAsked = true;
+};
+
 /** Copies continue from the ledger in the target, and the phase's checks are repeated. */
 const beforeCutover = (draft: Draft): void => {
   const { state, now } = draft;
@@ -41,6 +49,7 @@ const beforeCutover = (draft: Draft): void => {
   }
   if (record.phase === 'load' && record.tables.some(({ attempt }) => attempt > 0))
     state.done = loadSteps.map((step) => keyOf(state, step));
+  if (record.terms.delivers) postponeSignOff(draft);
   if (record.phase === 'delta') catchUpAgain(record);
   for (const table of record.tables.filter((one) => one.state === 'copying')) {
     table.state = 'planned';

@@ -43,5 +43,8 @@ export const deliver = {
   'deliver.deep':
     'Source rows now: {rows}, at the load: {read}. Delivered rows that match no source row: {unmatched}; rows corrected in the quarantine: {fixed}.',
   'deliver.pending': 'The delivery into MySQL has not finished.',
+  'deliver.stagingGone':
+    'The staging database of {no} is gone, as after a restore, so its rows in MySQL cannot be checked.',
+  'deliver.stagingGone.remedy': 'Load them again with `perennial migrate reload {no}`, which replaces them.',
   'deliver.replaced': '{no} has replaced this run’s rows in MySQL. Prove that run instead.',
 } as const;

@@ -34,5 +34,7 @@ export const deliver = {
   'deliver.deep':
     '源数据现有 {rows} 行，载入时为 {read} 行。已写入的数据中有 {unmatched} 行与源数据不符；隔离区中人工修正过 {fixed} 行。',
   'deliver.pending': '数据尚未全部写入 MySQL。',
+  'deliver.stagingGone': '{no} 的暂存库已不存在（例如从备份恢复之后），无法核对已写入 MySQL 的数据。',
+  'deliver.stagingGone.remedy': '请重新载入（`perennial migrate reload {no}`），新数据将替换这些数据。',
   'deliver.replaced': '本次迁移写入 MySQL 的数据已被 {no} 替换，请改为验证该迁移。',
 } satisfies Translation<typeof en>;

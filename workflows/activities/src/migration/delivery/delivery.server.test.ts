@@ -260,6 +260,18 @@ describe.skipIf(mariadbMissing)(mariadbTitle('a delivery into MariaDB'), { timeo
     expect(await rows()).toEqual(before);
   });
 
+  it('says that its staging database is gone, and a reload replaces its rows', async () => {
+    const { run, rows } = await parties();
+    const first = await run(customers());
+    expect([...(await first.stage()), ...(await first.deliver())]).toEqual([]);
+    const before = await rows();
+    await inStaging(first.no, 'DROP SCHEMA mirror, perennial CASCADE');
+    expect(await first.checkTarget()).toEqual(saying(`migrate reload ${first.no}`));
+    expect(await first.prove()).toEqual(saying(`migrate reload ${first.no}`));
+    expect(await (await run(customers(), { replaces: first.no })).load()).toEqual([]);
+    expect(await rows()).toHaveLength(before.length);
+  });
+
   it('never doubles rows, whatever the order of runs and the names in their plans', async () => {
     const { run, rows } = await parties();
     const [first, rival, late] = [await run(customers()), await run(customers()), await run(customers())];
