@@ -71,3 +71,16 @@ test.each([
     faults: [{ line, message: expect.stringContaining(message) }],
   });
 });
+
+test('another customer’s tenant and opening date are asked for, once for all tables', () => {
+  const columns = `[{ to: tenant_id, value: { constant: "101" } }, { to: opened, value: { constant: "2026-12-31" } }, { to: kind, value: { constant: C } }]`;
+  const text = `site: acme\ntables:\n${['a', 'b'].map((name) => `  - { name: ${name}, from: ${name}, to: party, columns: ${columns} }\n`).join('')}`;
+  expect(draft(text, {}, { site: 'beta' })).toMatchObject({
+    faults: ['tenant_id', 'opened'].map((name) => ({ messageParams: { name } })),
+  });
+  const table = { columns: ['102', '2027-01-04', 'C'].map((constant) => ({ value: { constant } })) };
+  expect(draft(text, { tenant_id: '102', opened: '2027-01-04' }, { site: 'beta' })).toMatchObject({
+    plan: { tables: [table, table] },
+  });
+  expect(draft(text, {}, { site: 'acme' })).toHaveProperty('plan.tables.1.columns.0.value.constant', '101');
+});

@@ -22,6 +22,7 @@ import { featureExclusions, openFeatures } from './coverage.ts';
 import type { Draft } from './draft.ts';
 import { draftExistingRows } from './existing-rows.ts';
 import { cutoverGates, type DraftOptions, forTarget, frameOf, loadGates } from './frame.ts';
+import { isOwnConstant } from './own-constant.ts';
 import { sheetNotes } from './sheets.ts';
 import { unmappedExclusions } from './unmapped.ts';
 
@@ -31,6 +32,7 @@ export type MappingFile = { text: string; parameters?: Readonly<Record<string, s
 /** A parameter's value in the file is its default; null makes it required. */
 const mappingHead = z.looseObject({
   name: z.string().optional(),
+  site: z.string().optional(),
   verify: z.looseObject({}).optional(),
   source: z.looseObject({ timeZone: z.string().optional(), sheets: sheets.optional() }).optional(),
   target: z.looseObject({}).optional(),
@@ -67,6 +69,21 @@ const substitute = (
   return faults;
 };
 
+/** Makes a parameter of each constant that belongs to the plan's customer. Returns their names. */
+const constantsAsParameters = (doc: Document): string[] => {
+  const names: string[] = [];
+  visit(doc, {
+    Map: (_, column) => {
+      const [name, constant] = [String(column.get('to')), column.getIn(['value', 'constant'], true)];
+      if (!isScalar(constant) || constant.value === null || String(constant.value).includes('${')) return;
+      if (!isOwnConstant(name, String(constant.value)) || !/^\p{L}[\p{L}\p{N}_]*$/u.test(name)) return;
+      constant.value = `\${${name}}`;
+      names.push(name);
+    },
+  });
+  return names;
+};
+
 /** These are not carried over from a mapping or another customer's plan. */
 const ownSettings = ['parameters', 'replaces', 'notInService'];
 const cutoverSettings = ['cutover', 'rollback', 'hypercareMs'];
@@ -86,7 +103,10 @@ export const draftFromMapping = (
   if (!head.success) return refused(faultsOf(head.error));
 
   const doc: Document = parseDocument(text);
-  const faults = substitute(doc, head.data.parameters ?? {}, parameters);
+  const isOfOtherSite = head.data.site !== undefined && head.data.site !== options.site;
+  const constants = isOfOtherSite ? constantsAsParameters(doc) : [];
+  const declared = { ...Object.fromEntries(constants.map((name) => [name, null])), ...head.data.parameters };
+  const faults = substitute(doc, declared, parameters);
   if (faults.length > 0) return refused(faults);
   const written = mappingHead.parse(doc.toJS());
   const zone = options.timeZone ?? written.source?.timeZone ?? defaultTimeZone;

@@ -33,6 +33,12 @@ const filesRead = ({ tables = [], queries = [], source }: Partial<Plan>): string
     ...Object.keys((source?.kind === 'files' && source.sheets) || {}),
   ].map((name) => name.replace(/\.\D[^.]*$/, ''));
 
+/** The form asks for the constants itself. With another site, the API would require them as parameters. */
+const withoutSite = (text: string): string => {
+  const plan = readYaml(text);
+  return editYaml(text, plan, { ...plan, site: undefined });
+};
+
 export const FromSheets = ({ onDraft }: { onDraft: (text: string) => void }) => {
   const [t, p, { timeZone }] = [useT(), useMessages(planFormMessages), useMe()];
   const [files, setFiles] = useState<File[]>([]);
@@ -72,7 +78,11 @@ export const FromSheets = ({ onDraft }: { onDraft: (text: string) => void }) => 
       typeof no === 'string' ? await api.get('/v1/migrations/{no}/plan', { params: { no } }) : undefined;
     const upload = uploadName(String(values.site));
     const names = files.map(({ name }) => name);
-    const { mapping, known } = withNewDates(reused?.text ?? '', filesRead(reused?.plan ?? {}), names);
+    const { mapping, known } = withNewDates(
+      reused ? withoutSite(reused.text) : '',
+      filesRead(reused?.plan ?? {}),
+      names,
+    );
     await sending.mutateAsync({ upload, files, known });
     const source = { kind: 'files', connection: connectionOf(upload), timeZone };
     const body = { ...values, source, loadOnly: true, mapping: mapping || undefined };

@@ -1,5 +1,6 @@
 /** A mapping's constants, such as a tenant's ID, may belong to the customer for whom it was made. */
 import { editYaml, readYaml } from '@perennial/domain/input/yaml/edit';
+import { isOwnConstant } from '@perennial/domain/migration/draft/own-constant';
 import type { ColumnPlan } from '@perennial/domain/migration/plan/rules';
 import { planFormMessages } from '@perennial/messages/plan-form';
 import { useMessages } from '../../i18n/hooks.ts';
@@ -17,15 +18,13 @@ export const constantsIn = (text: string): ColumnPlan[] => {
   return [...new Map(all.map((one) => [keyOf(one), one])).values()];
 };
 
-/** These are left empty, so that nobody keeps them by accident. */
-const ofCustomer = /tenant|org|company|corp|book|账套|租户|组织|公司/i;
-
 export const ReusedConstants = ({ text, onDone }: { text: string; onDone: (text: string) => void }) => {
   const p = useMessages(planFormMessages);
   const constants = constantsIn(text);
   const fields = constants.map(({ to, value }, i) => {
     const earlier = ('constant' in value && value.constant) || '';
-    const initially = ofCustomer.test(to) ? '' : earlier;
+    // Left empty, so that nobody keeps it by accident.
+    const initially = isOwnConstant(to, earlier) ? '' : earlier;
     const label = p('constantOf', { column: to });
     return {
       kind: 'line',
