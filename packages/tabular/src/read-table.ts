@@ -126,6 +126,18 @@ const checkUnheaded = (header: GridRow, body: readonly GridRow[], notes: Note[])
   }
 };
 
+/** Looks at the texts alone, because formatting every number would take longer than reading the sheet. */
+const mayBeOtherThanData = ({ cells }: GridRow, headings: readonly string[]): boolean => {
+  const texts = Array.from(cells, (cell) =>
+    typeof cell === 'object' && (cell.kind === 'number' || cell.kind === 'date') ? '' : cellText(cell),
+  );
+  return (
+    isTotalIn(texts, () => false) ||
+    isFootnote(texts) ||
+    texts.every((text, i) => text === '' || text === headings[i])
+  );
+};
+
 const ignoredLines = (
   rows: readonly GridRow[],
   code: `table.ignored${'Title' | 'Totals' | 'Comments'}`,
@@ -165,8 +177,9 @@ const mapGrid = async <C extends string>(
   const [body, total, other]: [GridRow[], GridRow[], GridRow[]] = [[], [], []];
   for await (const turn of inTurns(grid.rows.slice(at + 1)))
     for (const row of turn) {
-      const texts = textsOf(row);
-      if (isTotalIn(texts, (i) => columns[i] !== undefined)) total.push(row);
+      const texts = mayBeOtherThanData(row, headings) ? textsOf(row) : undefined;
+      if (!texts) body.push(row);
+      else if (isTotalIn(texts, (i) => columns[i] !== undefined)) total.push(row);
       else (isFootnote(texts) || texts.join('\0') === headerText ? other : body).push(row);
     }
   if (body.length > maxRows) throw tooManyRows(maxRows);

@@ -6,7 +6,7 @@ const totalLabel =
 const amount =
   /^(?:[-/]+|共?\s*[-+(]?[¥￥$€]?\s*\d[\d.,' ]*\)?\s*(?:[%人条项个行天家元份]|万元?|rows?|records?|items?|people|days?)?)$/i;
 const footnote =
-  /^(?:#|\*|\/\/|(?:注|备注|注意|说明|制表人?|填表人?|审核人?|(?:数据)?来源|(?:导出|打印|制表|填表)(?:时间|日期|人)|notes?|source)\s*:|(?:generated|exported|printed|prepared)[ :]|page \d|第\s*\d+\s*页|end of |\(?\d+ (?:rows?|records?)\b)/i;
+  /^(?:#|\*|\/\/|```|(?:注|备注|注意|说明|制表人?|填表人?|审核人?|(?:数据)?来源|(?:导出|打印|制表|填表)(?:时间|日期|人)|notes?|source)\s*:|(?:generated|exported|printed|prepared)[ :]|page \d|第\s*\d+\s*页|end of |\(?\d+ (?:rows?|records?)\b)/i;
 
 const filled = (cells: readonly (string | null)[]): string[] =>
   cells.flatMap((cell) => (cell?.trim() ? [halfWidth(cell).trim()] : []));
@@ -22,16 +22,19 @@ export const isTotalRow = (cells: readonly (string | null)[]): boolean => {
   );
 };
 
-/** Also with a remark in a column that is not read, or with 合计 after the numbers. No name is just 合计. */
+/** Also with a remark in a column that is not read, or with 合计 after the numbers. No name is 合计, or ends as 华东区小计 does. */
 export const isTotalIn = (cells: readonly string[], isRead: (column: number) => boolean): boolean => {
   if (isTotalRow(cells)) return true;
-  const at = cells.findIndex((cell) => /^\s*[合总小]\s*计/.test(cell));
-  return at >= 0 && isTotalRow([cells[at] ?? '', ...cells.filter((_, i) => i !== at && isRead(i))]);
+  const at = cells.findIndex((cell) => /^\s*[合总小]\s*计|[合总小]计\s*$/.test(cell));
+  const label = cells[at]?.replace(/.*(?=[合总小]计\s*$)/, '');
+  return label !== undefined && isTotalRow([label, ...cells.filter((_, i) => i !== at && isRead(i))]);
 };
 
-/** A comment or a signature line: `# note`, `制表人：…`, `Exported on …`. */
+const section = /^[一二三四五六七八九十]+、/;
+
+/** A comment, a signature line or a section's heading: `# note`, `制表人：…`, `一、华东区`. */
 export const isFootnote = (cells: readonly string[]): boolean =>
-  cells.every((cell) => cell === '' || footnote.test(halfWidth(cell)));
+  cells.every((cell) => cell === '' || footnote.test(halfWidth(cell)) || section.test(cell));
 
 type Cells = readonly (string | null)[];
 

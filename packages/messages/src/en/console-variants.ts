@@ -103,6 +103,8 @@ export const consoleVariants = {
   'statement.identical': '{no} already has this amount, date and reference, so nothing was added.',
   'entitlement.whichRequest': 'Which of the customer’s open requests ordered this work: {requests}?',
   'workbook.struck': 'This is struck through. Should it be imported?',
+  'workbook.otherAmounts':
+    'The columns {headings} are not imported, but may change what is owed. Head the agreed fee 年费 and the sum paid so far 已收, and choose the file again.',
   'workbook.mergedAmount':
     'An amount is merged over several contracts or payments in {ranges}. To divide it, give each row its own amount, and choose the file again.',
   'workbook.smallFee':

@@ -88,6 +88,7 @@ export const registerImportCommand = (parent: Command) =>
     .option('--same-customer <answers>')
     .addOption(choice('--struck <answer>', ['omit', 'keep']))
     .addOption(choice('--merged-amount <answer>', ['once', 'each']))
+    .addOption(choice('--other-amounts <answer>', ['ignore']))
     .addOption(choice('--extra-day <answer>', ['drop', 'keep']))
     .addOption(choice('--similar <answer>', ['correct', 'add']))
     .option('--reason <text>');

@@ -79,3 +79,32 @@ test('a currency that cannot be told, a repeated amount column and a web page ar
     'save it as .xlsx',
   );
 });
+
+test.each([
+  [['年费', '折后年费'], ['50000', '40000'], ['折后年费']],
+  [['年费（不含税）', '税率', '价税合计'], ['50000', '6%', '53000'], ['价税合计']],
+  [['年费', '第一期回款', '第二期回款'], ['50000', '20000', ''], ['第一期回款']],
+  [['年费', '价税合计', '已收', '第一期回款', '应收款'], ['50000', '50000', '1', '1', '5'], []],
+])('unknown columns that change a debt are named: %j', async (headings, cells, named) => {
+  const { otherAmounts } = await readRows(
+    styledWorkbook([
+      ['客户', ...headings],
+      ['甲', ...cells],
+    ]),
+    {},
+  );
+  expect(otherAmounts).toEqual(named);
+});
+
+test('sections and their subtotals are no customers', async () => {
+  const lines = [
+    ['客户', '年费', '是否付款'],
+    ['一、华东区'],
+    ['甲', '50000', '否'],
+    ['华东区小计', '50000'],
+  ];
+  const { sheets } = await readRows(styledWorkbook(lines), {});
+  expect(sheets.flat().map(({ values }) => [values.customer, shareIn(values.paidState)])).toEqual([
+    ['甲', 0],
+  ]);
+});

@@ -62,7 +62,11 @@ const headings = {
     ...words('收款 付款 回款 到账', '- 金额 额'),
     ...words('amount-paid paid-so-far'),
   ],
-  paidState: [...words('收款 付款 回款', '状态 情况'), ...words('是否付清 是否已付 是否收款 payment-status')],
+  paidState: [
+    ...words('收款 付款 回款', '状态 情况'),
+    ...words('是否 是否已', '付清 结清 付 收款 付款 回款 缴费'),
+    ...words('回款比例 已收比例 已付比例 payment-status'),
+  ],
   paidOn: words('收款 付款 回款 到账 支付 payment paid', '日 日期 时间 date'),
   reference: words('流水号 银行流水号 交易流水号 凭证号 回单号 payment-reference transaction-number'),
   unpaid: words('未收 未付 未回 待收 unpaid outstanding', sum),

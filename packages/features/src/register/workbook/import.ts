@@ -8,6 +8,7 @@ import { msg } from '@perennial/messages/message';
 import { fieldChanges } from '@perennial/store/register/changes-of';
 import { dateOrderOf } from '@perennial/tabular/dates';
 import { TableError } from '@perennial/tabular/error';
+import { someOf } from '@perennial/tabular/grid';
 import { requestConcession } from '../../concession/actions/request.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { checkOwners } from './check-owners.ts';
@@ -31,9 +32,11 @@ type Options = WorkbookOptions & { dryRun: boolean; reason: string | undefined }
 const runImport = async (deps: UseCaseDeps, scope: Scope, bytes: Uint8Array, options: Options) => {
   const { store } = deps;
   const { dryRun, reason } = options;
-  const { sheets, ignored, struck, title, headingAt } = await readRows(bytes, options);
+  const { sheets, notes: ignored, struck, otherAmounts, title, headingAt } = await readRows(bytes, options);
   const findings = collectFindings(headingAt, dryRun);
   for (const cell of options.struck ? [] : struck) findings.ask(cell, msg('workbook.struck'), 'struck');
+  if (otherAmounts.length > 0 && !options.otherAmounts)
+    findings.ask('', msg('workbook.otherAmounts', { headings: someOf(otherAmounts) }), 'otherAmounts');
   settleMergedAmounts(sheets.flat(), { ...options, ...findings });
 
   const tooMany = () => new TableError('tooMany', msg('workbook.tooMany', limits));

@@ -62,6 +62,10 @@ export const workbookQuery = z.object({
     .describe(
       'For an amount that is merged over several contracts or payments: `once` gives it to the first row',
     ),
+  otherAmounts: z
+    .enum(['ignore'])
+    .optional()
+    .describe('For unknown columns of fees or payments, such as 折后年费'),
   extraDay: z.enum(['drop', 'keep']).optional().describe('For terms that end on their anniversary'),
   similar: z
     .enum(['correct', 'add'])

@@ -27,7 +27,13 @@ export const readAmount = (
     ...unit,
     currency,
   });
-  if (!money) return fail(row.cell(column), msg('workbook.badAmount', { text }), 'amount');
+  const isRefund = column === 'paid' && /^[-−]\s*[¥￥]?\d/.test(plain);
+  if (!money)
+    return fail(
+      row.cell(column),
+      msg(isRefund ? 'workbook.refund' : 'workbook.badAmount', { text }),
+      'amount',
+    );
   return feeCurrency && money.currency !== feeCurrency
     ? fail(row.cell(column), msg('workbook.otherCurrency', { currency: feeCurrency }), 'currency')
     : money;
@@ -36,7 +42,7 @@ export const readAmount = (
 /** 已付清, 未付 or 50%. */
 export const shareIn = (text = ''): number | undefined => {
   if (/^(已?(付清|结清|收齐|收清)|已[付收回]款?|全[款额]|是|paid|yes|[√✓✔☑✅]\uFE0F?)$/i.test(text)) return 1;
-  if (/^(未[付收回]款?|unpaid|[×✗✘✕☒☐❌])$/i.test(text)) return 0;
+  if (/^(未[付收回]款?|否|unpaid|no|[×✗✘✕☒☐❌])$/i.test(text)) return 0;
   const percent = /^(\d+(?:\.\d+)?)\s*%$/.exec(halfWidth(text))?.[1];
   return percent === undefined ? undefined : Number(percent) / 100;
 };

@@ -14,6 +14,7 @@ import { tableOf } from '@perennial/tabular/read-table';
 import { type Column, minorColumns, settle, tableOptions, topicOf } from './columns.ts';
 import type { HeadingAt } from './findings.ts';
 import type { WorkbookOptions } from './options.ts';
+import { otherAmountsIn } from './other-amounts.ts';
 
 export type Row = {
   /** Without empty cells. */
@@ -89,12 +90,12 @@ const headingFinder = (sheets: Sheet[]): HeadingAt => {
   return (cell) => headings.get(cell.replace(/\d+$/, '1'));
 };
 
-/** `notes` and `struck` are filled while the sheets are read. */
-type Found = { notes: Note[]; struck: string[] };
+/** Filled while the sheets are read. `otherAmounts` are headings. */
+type Found = { notes: Note[]; struck: string[]; otherAmounts: string[] };
 
 const rowsOf = async (
   sheet: Sheet,
-  { notes, struck }: Found,
+  { notes, struck, otherAmounts }: Found,
   options: WorkbookOptions,
   mayBeEmpty: boolean,
 ): Promise<Row[]> => {
@@ -105,6 +106,14 @@ const rowsOf = async (
     const choices = { required, settle: settleFor(sheet), struck: options.struck ?? 'omit' };
     const { rows, positions, notes: own, ...table } = await tableOf(grid, { ...tableOptions, ...choices });
     struck.push(...table.struck.map((place) => inSheet(sheet, place)));
+    const lines = new Set(rows.map(({ line }) => line));
+    otherAmounts.push(
+      ...otherAmountsIn(
+        headings,
+        positions,
+        grid.rows.filter(({ line }) => lines.has(line)),
+      ),
+    );
     notes.push(
       ...own.map(({ code, zh: _, ...cause }) => ({
         code,
@@ -135,7 +144,7 @@ const rowsOf = async (
 export const readRows = async (
   bytes: Uint8Array,
   options: WorkbookOptions,
-): Promise<{ sheets: Row[][]; ignored: Note[]; struck: string[]; title: string; headingAt: HeadingAt }> => {
+): Promise<{ sheets: Row[][]; title: string; headingAt: HeadingAt } & Found> => {
   const { encoding, sheet } = options;
   const { sheets: all, notes } = await openSheets(bytes, { ...tableOptions, encoding, sheet });
   const fitting = all.filter(
@@ -150,9 +159,10 @@ export const readRows = async (
   for (const other of all)
     if (!chosen.includes(other))
       notes.push({ code: 'sheet', ...withZh(msg('table.otherSheet', { name: other.grid.sheet ?? '' })) });
-  const [sheets, struck]: [Row[][], string[]] = [[], []];
-  for (const one of chosen) sheets.push(await rowsOf(one, { notes, struck }, options, chosen.length > 1));
+  const sheets: Row[][] = [];
+  const found: Found = { notes, struck: [], otherAmounts: [] };
+  for (const one of chosen) sheets.push(await rowsOf(one, found, options, chosen.length > 1));
   if (sheets.flat().length === 0) throw new TableError('empty', msg('table.noRows'));
   const title = chosen.flatMap((one) => [one.grid.sheet, one.title, ...one.headings]).join('\n');
-  return { sheets, ignored: notes, struck, title, headingAt: headingFinder(chosen) };
+  return { sheets, ...found, title, headingAt: headingFinder(chosen) };
 };

@@ -51,6 +51,10 @@ export const onboarding = {
     'The term is whole years and one day, which would be charged and get a year of allowances. Are whole years meant? Answer with --extra-day drop or keep (API: extraDay).',
   'workbook.dayDropped': 'The term ends one day earlier, after whole years.',
   'workbook.badAmount': '"{text}" is not an amount. Write it as 120000, ¥120,000 or 12万.',
+  'workbook.refund':
+    '"{text}" is a refund. Subtract it from the payment that it returns, or delete the row and record the refund after the import.',
+  'workbook.otherAmounts':
+    'The columns {headings} are not imported, but may change what is owed. Head the agreed fee 年费 and the sum paid so far 已收, or answer with --other-amounts ignore (API: otherAmounts).',
   'workbook.otherCurrency': 'Enter this sum in {currency}, the currency of the fee.',
   'workbook.struck':
     'This is struck through. Answer with --struck omit to leave it out, or with --struck keep (API: struck).',

@@ -116,6 +116,7 @@ export const onboarding = {
   'answer.unpaid': 'The sum unpaid is right',
   'answer.omit': 'Leave it out',
   'answer.keep': 'Import it',
+  'answer.ignore': 'Import without them',
   'answer.once': 'Count it once, on the first row',
   'answer.each': 'Each row has this amount',
   'answer.yuan': 'The fee is right',

@@ -50,6 +50,9 @@ export const onboarding = {
     '合同期比整年多一天，这一天会另行计费，并再发放一整年的额度。是否按整年计？请用 --extra-day drop 或 keep 作答（API：extraDay）。',
   'workbook.dayDropped': '已按整年计，到期日提前一天。',
   'workbook.badAmount': '“{text}”不是有效的金额。请写成 120000、¥120,000 或 12万。',
+  'workbook.refund': '“{text}”是退款。请从对应的收款中扣除，或删除该行，导入后再登记退款。',
+  'workbook.otherAmounts':
+    '{headings} 列不会导入，但可能影响欠款。请把实际应付的年费列命名为“年费”、累计收款列命名为“已收”，或用 --other-amounts ignore 确认忽略（API：otherAmounts）。',
   'workbook.otherCurrency': '请按年费的币种（{currency}）填写该金额。',
   'workbook.struck':
     '此处带有删除线。不导入请用 --struck omit 作答，照常导入请用 --struck keep（API：struck）。',

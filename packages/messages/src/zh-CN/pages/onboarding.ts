@@ -113,6 +113,7 @@ export const onboarding = {
   'answer.unpaid': '以未收为准',
   'answer.omit': '不导入',
   'answer.keep': '照常导入',
+  'answer.ignore': '忽略这些列，继续导入',
   'answer.once': '只计一次，记在第一行',
   'answer.each': '每行都是这个金额',
   'answer.yuan': '金额无误',

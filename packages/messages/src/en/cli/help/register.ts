@@ -43,6 +43,8 @@ export const register = {
     'count an amount that is merged over contracts or payments once, or for each row',
   'customer import --merged-amount':
     'count an amount that is merged over contracts or payments once, or for each row',
+  'register import --other-amounts': 'import without the unknown columns of fees or payments',
+  'customer import --other-amounts': 'import without the unknown columns of fees or payments',
   'register import --small-fee': 'confirm fees below 1,000 yuan: yuan; by cell as E2=yuan',
   'customer import --small-fee': 'confirm fees below 1,000 yuan: yuan; by cell as E2=yuan',
   'register import --as-of': 'the day as of which the sums hold (default: from the title)',

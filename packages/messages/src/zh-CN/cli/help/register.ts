@@ -41,6 +41,8 @@ export const register = {
   'customer import --struck': '带删除线的内容：omit 不导入，keep 照常导入',
   'register import --merged-amount': '跨合同或收款合并的金额：once 只计一次，each 每行各计一次',
   'customer import --merged-amount': '跨合同或收款合并的金额：once 只计一次，each 每行各计一次',
+  'register import --other-amounts': '忽略无法识别的费用或收款列',
+  'customer import --other-amounts': '忽略无法识别的费用或收款列',
   'register import --small-fee': '确认不足 1,000 元的年费单位是元：yuan；可按单元格作答，如 E2=yuan',
   'customer import --small-fee': '确认不足 1,000 元的年费单位是元：yuan；可按单元格作答，如 E2=yuan',
   'register import --as-of': '金额的截止日期（默认取自表格标题）',

@@ -19,6 +19,7 @@ const ofCells = [
 const ofFile = [
   { code: 'struck', option: 'struck', answers: ['omit', 'keep'] },
   { code: 'mergedAmount', option: 'mergedAmount', answers: ['once', 'each'] },
+  { code: 'otherAmounts', option: 'otherAmounts', answers: ['ignore'] },
 ] as const;
 
 /** More share one answer, because the answers travel in the URL. */
