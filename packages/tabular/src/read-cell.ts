@@ -1,7 +1,7 @@
 /** Turns a cell into what its author saw, or into a doubt. Every import and every migration reads its cells here. */
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { splitCurrency } from '@perennial/domain/input/money';
-import { amountText, parseAmount } from '@perennial/domain/migration/value/amount';
+import { amountText, parseAmount, parseDisplayedAmount } from '@perennial/domain/migration/value/amount';
 import { cellText, isErrorText } from './cell-text.ts';
 import { type Cell, displayedText, roundedDateText, storedText, uncalculated } from './workbook/cell.ts';
 import { type Notation, notationOf, powerIn } from './workbook/notation.ts';
@@ -68,6 +68,14 @@ const shifted = (number: string, power: number): string => {
         .replace(/(\.\d*?)0+$/, '$1')
         .replace(/\.$/, '')
     : number;
+};
+
+/** A sum that names its own unit, as 5000元 does under 年费(万元), in the unit of its column. Other text stays. */
+export const inColumnUnit = (text: string, power: number): string => {
+  const [, number = '', unit = ''] =
+    /^(.*?)([十百千万萬亿億]*[万萬千亿億元圆])\s*$/s.exec(text.slice(0, maxSearched)) ?? [];
+  const amount = unit ? parseDisplayedAmount(number) : undefined;
+  return amount ? shifted(amountText(amount), (powerIn(unit) ?? 0) - power) : text;
 };
 
 /** The unit applies to the displayed number. Without any unit, a scaled number means what is stored. */

@@ -77,3 +77,23 @@ test('a large text file is searched for subtotals and cut numbers', async () => 
   const text = `编码,账号,金额\n${lines(3)}小计,,15\nA2,6.22E+18,5\n${lines(240_000)}`;
   expect(await read(text, {}, '.csv')).toMatchObject({ summaryRows: [{ row: 5 }], doubts: ['cut B6'] });
 });
+
+test.each(['.xlsx', '.csv'])(
+  'a sum with its own unit is read in its column’s, and a code without its spaces: %s',
+  async (extension) => {
+    const lines = [
+      ['编码', '额度（万元）'],
+      ['A ', '5000元'],
+      ['B', '1.5万'],
+      ['C', '2'],
+      ['D', '3千元'],
+    ];
+    const file = extension === '.csv' ? lines.join('\n') : styledWorkbook(lines);
+    expect((await read(file, {}, extension)).rows).toEqual([
+      ['A', '0.5'],
+      ['B', '1.5'],
+      ['C', '2'],
+      ['D', '0.3'],
+    ]);
+  },
+);

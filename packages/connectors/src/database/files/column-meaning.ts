@@ -38,5 +38,7 @@ export const mayBeAmountColumn = (name: string): boolean =>
   !(
     isCodeColumn(name) ||
     isRatioColumn(name) ||
-    /[号期间年月日级类别位次]$|年度|月份|仓库|科目|部门|(id|no|year|month|date|lot)$/i.test(name)
+    /[号期间年月日级类别位次]$|年度|月份|仓库|科目|部门|(物料|商品|产品|客户|供应商)$|(id|no|year|month|date|lot)$/i.test(
+      name,
+    )
   );

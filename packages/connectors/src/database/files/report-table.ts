@@ -10,6 +10,7 @@ import type { Description } from './description.ts';
 import { type FileTable, HeaderError } from './file-table.ts';
 import { perFileVersion } from './per-version.ts';
 import { findSummary, type Summary, withoutSummary } from './summary-rows.ts';
+import { withTypedCells } from './typed-cells.ts';
 
 type Report = {
   path: string;
@@ -41,17 +42,18 @@ const openWith = async (report: Report, given: SheetSettings, drafting: boolean)
   const below = report.top.filter(({ number }) => number > (settings.skip ?? 0));
   const header = settings.columns ? {} : findHeader(below, report.merged);
   const detected = { ...report.description, ...header, ...given };
+  const title = titleOf(report.top, detected);
+  const open = async (chosen: Description) => withTypedCells(await report.open(chosen), chosen, title);
   let table: FileTable;
   try {
-    table = await report.open(drafting ? detected : settings);
+    table = await open(drafting ? detected : settings);
   } catch (error) {
     if (!(error instanceof HeaderError)) throw error;
     // The plan's check reports the missing setting, unless the file is excluded.
-    table = await report.open(detected);
+    table = await open(detected);
   }
   const summary = await summaryOf(report, table, drafting ? detected : settings);
   const { summaryRows, wrongTotals } = summary;
-  const title = titleOf(report.top, detected);
   const units = table.columns.flatMap((column) => {
     const { power, isMoney } = unitOfColumn(column, title);
     return power ? { column, factor: `${10 ** power}`, isMoney } : [];

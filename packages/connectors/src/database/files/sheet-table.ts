@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import type { Field } from '@perennial/domain/migration/row/rules';
 import { msg } from '@perennial/messages/message';
 import { joinHeader, titleOf } from '@perennial/tabular/report-header';
@@ -60,6 +61,8 @@ export const sheetTable = (
       placeOf(range.upTo);
       const part = between(range.after?.[0], range.upTo?.[0]);
       for (let at = 0; at < part.length; at += batchRows) {
+        // Nothing here waits for I/O, so other work would not get a turn.
+        await setImmediate();
         signal.throwIfAborted();
         const batch = part.slice(at, at + batchRows);
         const cells = batch.map(formatting.read);

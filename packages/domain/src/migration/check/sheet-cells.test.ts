@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { draftPlan } from '../draft/draft.ts';
 import { mapperOf } from '../row/mapper.ts';
 import { col, schema, table } from '../testing/schemas.ts';
+import { sheetReaderFor } from '../value/sheet-cell.ts';
 import { checkPlan } from './check.ts';
 
 const target = schema([table('debt', [col('code', 'text'), col('amount', 'decimal(18,2)')])]);
@@ -34,9 +35,9 @@ test('the draft converts an amount in 万元, and a plan without a factor is ref
 });
 
 test('the draft trims codes, and a plan that does not is refused', () => {
-  const { plan, errors, load } = drafted(doubt('spaces'));
-  expect([errors(), load('A100 ', '1')[0]]).toEqual([[], 'A100']);
-  plan.tables[0].columns[0].rules = [];
+  const { plan, errors } = drafted(doubt('spaces'));
+  expect([errors(), plan.source.sheets.debt.spaces]).toEqual([[], 'trim']);
+  delete plan.source.sheets.debt.spaces;
   expect(errors()).toEqual([expect.stringContaining('A7')]);
 });
 
@@ -53,4 +54,13 @@ test('one setting settles the struck rows', () => {
 
 test.each(['250.00-', '−250.00', '(250)'])('%s is negative', (text) =>
   expect(Number(drafted({}).load('A', text)[1])).toBe(-250),
+);
+
+test.each([
+  ['date', 'date', '20290101', '2029-01-01'],
+  ['integer', 'smallint', '√', '1'],
+  ['boolean', 'boolean', '否', '0'],
+  ['integer', 'integer', '×', '×'],
+])('for a %s column (%s), %s is read as %s', (kind, type, text, value) =>
+  expect(sheetReaderFor({ kind, type })(text)).toBe(value),
 );

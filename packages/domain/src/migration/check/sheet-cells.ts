@@ -1,6 +1,6 @@
 /** A cell that may not mean what it stores stops the run, until the file is corrected or the plan says how to read it. */
 import { type Message, msg } from '@perennial/messages/message';
-import type { Plan, Rule, SheetSettings } from '../plan/rules.ts';
+import type { Plan, SheetSettings } from '../plan/rules.ts';
 import { isNumeric } from '../reconciliation/amount-names.ts';
 import { originsOf } from '../reconciliation/origins.ts';
 import type { SchemaInfo, SheetDoubt } from '../schema-info/rules.ts';
@@ -9,34 +9,14 @@ import type { Finding } from './rules.ts';
 
 const path = '/source/sheets';
 
-const trims = (rules: readonly Rule[] = []): boolean =>
-  rules.some((rule) => 'fix' in rule && rule.fix === 'trim');
-
-/** Whether every entry that copies the sheet trims all of its values, or each copy of this column. */
-const isTrimmed = ({ tables }: Plan, sheet: string, column: string): boolean => {
-  const entries = tables.filter(({ from }) => from === sheet);
-  return (
-    entries.length > 0 &&
-    entries.every(({ rules, columns }) => {
-      const copies = columns.filter(({ value }) => 'from' in value && value.from === column);
-      return trims(rules) || (copies.length > 0 && copies.every((one) => trims(one.rules)));
-    })
-  );
-};
-
-export const doubtFindings = (
-  plan: Plan,
-  table: string,
-  doubt: SheetDoubt,
-  given: SheetSettings,
-): Finding[] => {
+export const doubtFindings = (table: string, doubt: SheetDoubt, given: SheetSettings): Finding[] => {
   const { kind, column, letter = '', rows, example } = doubt;
   const about = { table, column, example, cells: rows.map((row) => `${letter}${row}`).join(', ') };
   // These lead the signers' summary.
   const decided = (message: Message): Finding[] => [
     warning(path, 'notice', message, msg('sheet.checkReading')),
   ];
-  if (kind === 'spaces' && isTrimmed(plan, table, column)) return [];
+  if (kind === 'spaces' && given.spaces === 'trim') return [];
   if (kind === 'struck' && given.struck) return decided(msg(`sheet.reading.struck.${given.struck}`, about));
   const message = msg(`sheet.reading.${kind}`, about);
   const isKept = (kind === 'spaces' && given.spaces) || (kind === 'currency' && given.currencies);

@@ -61,19 +61,17 @@ const readings = (
   ];
 };
 
-const findingsOf = (plan: Plan, table: string, sheet: SheetFacts, given: SheetSettings = {}): Finding[] => {
+const findingsOf = (table: string, sheet: SheetFacts, given: SheetSettings = {}): Finding[] => {
   const remedy = msg('sheet.settle', {
     settings: `${JSON.stringify(table)}: ${JSON.stringify(draftSheet(sheet, given))}`,
   });
   return [
-    ...unsettled(table, sheet, given).map((message) =>
-      plan.version >= 3 ? error(path, 'sheet', message, remedy) : warning(path, 'limit', message, remedy),
-    ),
+    ...unsettled(table, sheet, given).map((message) => error(path, 'sheet', message, remedy)),
     ...summaryFindings(table, sheet, given),
     ...readings(table, sheet, given).map((message) =>
       warning(path, 'notice', message, msg('sheet.checkReading')),
     ),
-    ...(sheet.doubts ?? []).flatMap((doubt) => doubtFindings(plan, table, doubt, given)),
+    ...(sheet.doubts ?? []).flatMap((doubt) => doubtFindings(table, doubt, given)),
     ...sheet.codes.flatMap((code) => {
       const choice = given.codes?.[code.column];
       if (!choice) return [];
@@ -106,7 +104,7 @@ export const sheetFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo
         codes: sheet.codes.filter(isUsed),
         doubts: sheet.doubts?.filter(isUsed) ?? [],
       };
-      return findingsOf(plan, name, used, sheets[name]);
+      return findingsOf(name, used, sheets[name]);
     }),
     ...(source.tables.some(({ sheet }) => sheet?.units) ? unitFindings(plan, source, target) : []),
   ];

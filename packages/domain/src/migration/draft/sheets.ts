@@ -7,7 +7,7 @@ type Tables = readonly Pick<TableInfo, 'name' | 'sheet'>[];
 
 /** Totals and merged cells are always settled, since the next export may be the first to have them. `given` takes precedence. */
 export const draftSheet = (
-  { skip, headerRows, merged, codes }: SheetFacts,
+  { skip, headerRows, merged, codes, doubts }: SheetFacts,
   given: SheetSettings = {},
 ): SheetSettings => {
   const mergedOnce = merged.filter(({ isAmount }) => isAmount).map(({ column }) => column);
@@ -18,6 +18,7 @@ export const draftSheet = (
     summaryRows: 'check',
     merged: 'fill',
     ...(mergedOnce.length > 0 && { mergedOnce }),
+    ...(doubts?.some(({ kind }) => kind === 'spaces') && { spaces: 'trim' }),
     ...given,
     ...(codes.length > 0 && { codes: { ...displayed, ...given.codes } }),
   };
@@ -34,21 +35,25 @@ export const draftSheets = (
   return Object.keys(sheets).length > 0 ? { sheets } : {};
 };
 
-/** Converts a sum in 万元 to yuan, unless the target's name has that unit too, and trims codes that have spaces. */
+/** From a sum in 万元 to yuan, unless the target's name has that unit too. */
+export const unitConversion = (
+  from: string,
+  to: Pick<ColumnInfo, 'name' | 'kind' | 'scale'>,
+  units: SheetFacts['units'] = [],
+): { factor: string; scale: number } | undefined => {
+  const { factor } = units.find((one) => one.column === from && one.isMoney) ?? {};
+  if (!factor || !isNumeric(to) || /[万千]|wan(?![a-z])/i.test(to.name)) return undefined;
+  return { factor, scale: to.kind === 'integer' ? 0 : (to.scale ?? 2) };
+};
+
 export const draftSheetColumn = (
   column: ColumnPlan,
   from: string,
   to: ColumnInfo,
-  { units = [], doubts = [] }: Partial<SheetFacts> = {},
+  sheet?: SheetFacts,
 ): ColumnPlan => {
-  const { factor } = units.find((one) => one.column === from && one.isMoney) ?? {};
-  if (factor && isNumeric(to) && !/[万千]|wan\b/i.test(to.name)) {
-    const scale = to.kind === 'integer' ? 0 : (to.scale ?? 2);
-    return { ...column, value: { convert: { of: column.value, factor, scale } } };
-  }
-  return doubts.some(({ kind, column: name }) => kind === 'spaces' && name === from)
-    ? { ...column, rules: [{ id: 'trim', action: 'fix', fix: 'trim' }, ...(column.rules ?? [])] }
-    : column;
+  const conversion = unitConversion(from, to, sheet?.units);
+  return conversion ? { ...column, value: { convert: { of: column.value, ...conversion } } } : column;
 };
 
 export const summaryRowList = ({ summaryRows }: SheetFacts): string =>

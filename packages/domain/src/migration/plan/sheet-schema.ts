@@ -11,7 +11,7 @@ const sheetSettings = closed({
   mergedOnce: z.array(name).optional(),
   codes: z.record(name, z.enum(['displayed', 'stored'])).optional(),
   struck: z.enum(['omit', 'keep']).optional(),
-  spaces: z.literal('keep').optional(),
+  spaces: z.enum(['trim', 'keep']).optional(),
   currencies: z.literal('mixed').optional(),
 });
 

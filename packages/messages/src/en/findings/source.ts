@@ -145,10 +145,10 @@ export const source = {
   'sheet.correct.unit':
     'Give the value of {column} a `convert` with the factor {factor}. If the target keeps the same unit, use the factor 1.',
   'sheet.correct.spaces':
-    'Remove the spaces in the sheet, or give the column a rule with fix: trim. To keep them, set `spaces: keep` in source.sheets.',
+    'Remove the spaces in the sheet, or set `spaces: trim` or `spaces: keep` in source.sheets.',
   'sheet.correct.cut': 'Export the column as text.',
   'sheet.correct.struck':
-    'Delete them or remove the strikethrough, or set `struck: omit` or `struck: keep` in source.sheets.',
+    'Delete them or remove the strikethrough, or choose in the sheet’s mapping whether to migrate them (`struck: omit` or `struck: keep` in source.sheets).',
   'sheet.correct.uncalculated': 'Open the file in Excel or WPS, and save it again.',
   'sheet.correct.font': 'Type the characters in an ordinary font.',
   'sheet.correct.scale': 'Give the cells a plain number format, and check their values.',

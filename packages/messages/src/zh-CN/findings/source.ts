@@ -117,10 +117,10 @@ export const source = {
   'sheet.correct.unit':
     '请为 {column} 添加换算（`convert`），倍数为 {factor}；新系统使用相同单位时，倍数填 1。',
   'sheet.correct.spaces':
-    '请删除表格中的空格，或为该字段添加 fix: trim 规则；确需保留时，在 source.sheets 中设置 `spaces: keep`。',
+    '请删除表格中的空格，或在 source.sheets 中设置 `spaces: trim`（去除）或 `spaces: keep`（保留）。',
   'sheet.correct.cut': '请将该列按文本格式重新导出。',
   'sheet.correct.struck':
-    '请删除这些内容或取消删除线，也可在 source.sheets 中设置 `struck: omit`（不迁移）或 `struck: keep`（迁移）。',
+    '请删除这些内容或取消删除线，也可在该表的映射中选择是否迁移（即 source.sheets 中的 `struck: omit` 或 `struck: keep`）。',
   'sheet.correct.uncalculated': '请用 Excel 或 WPS 打开文件后重新保存。',
   'sheet.correct.font': '请改用普通字体输入这些字符。',
   'sheet.correct.scale': '请将这些单元格改为普通数字格式，并核对数值。',

@@ -70,6 +70,7 @@ export const columnFields = (p: PlanFormTranslate, pair: Pair, rows: readonly Co
     ...lookupFields(p, 'lookup', sources),
     { kind: 'flag', name: 'isSummed', label: p('isSummed'), when: is('lookup'), half },
     { kind: 'flag', name: 'orNull', label: p('orNull'), when: is('lookup', 'targetLookup'), half },
+    { kind: 'line', name: 'factor', label: p('factor'), optional, when: is('from', 'lookup'), half },
     { kind: 'line', name: 'constant', label: p('how.constant'), optional, when: is('constant'), half },
     { kind: 'line', name: 'constant', label: p('prefix'), optional, when: is('concat'), half },
     { kind: 'line', name: 'format', label: p('format'), placeholder: 'YYYYMMDD', when: is('date'), half },

@@ -63,7 +63,9 @@ const descriptionOf = (p: PlanFormTranslate, row: Values): string => {
   if (how === 'newId') return p('about.newId', { key });
   if (how === 'idOf') return p('about.idOf', { key, table: row.table ?? '' });
   if (how === 'targetLookup') return p('about.targetLookup', lookup);
-  if (how === 'lookup') return p(row.isSummed ? 'about.sum' : 'about.lookup', lookup);
+  const times = row.factor ? ` × ${row.factor}` : '';
+  if (how === 'lookup') return p(row.isSummed ? 'about.sum' : 'about.lookup', lookup) + times;
+  if (how === 'from') return times;
   return how === 'codes' || how === 'date' || how === 'concat' ? p(`how.${how}`) : '';
 };
 

@@ -28,6 +28,9 @@ export type ColumnRow = {
   orNull?: boolean;
   /** The lookup adds up all rows with the key; see `sums.ts`. */
   isSummed?: boolean;
+  /** Converts a copied or looked-up number, as from 万元 to yuan, to `scale` decimals. */
+  factor?: string;
+  scale?: number;
   constant?: string;
   format?: string;
   table?: string;
@@ -46,7 +49,7 @@ export const columnsRead = (value: unknown): string[] =>
       })
     : [];
 
-const expressionOf = ({
+const plainExpressionOf = ({
   how,
   from,
   moreFrom = [],
@@ -95,16 +98,25 @@ const expressionOf = ({
   }
 };
 
+const expressionOf = (row: ColumnRow): Expression | undefined => {
+  const { how, factor, scale = 2 } = row;
+  const of = plainExpressionOf(row);
+  return of && factor && (how === 'from' || how === 'lookup') ? { convert: { of, factor, scale } } : of;
+};
+
 const fixesIn = (rules: readonly Rule[]): Fix[] => rules.flatMap((rule) => ('fix' in rule ? rule.fix : []));
 
 export const rowOf = (planned: ColumnPlan): ColumnRow => {
-  const { to, value, rules = [] } = planned;
+  const { to, rules = [] } = planned;
+  const { of: value, ...conversion } =
+    'convert' in planned.value ? planned.value.convert : { of: planned.value };
   const other: ColumnRow = { to, how: 'other', fixes: fixesIn(rules), planned };
   const [from, ...moreFrom] = new Set(columnsRead(value));
   const lookup = ('targetLookup' in value && value.targetLookup) || ('lookup' in value && value.lookup);
   const prefix = 'concat' in value && value.concat[0];
   const row: ColumnRow = {
     ...other,
+    ...conversion,
     how: valueKinds.find((kind) => kind in value) ?? 'other',
     from,
     moreFrom,
@@ -122,7 +134,7 @@ export const rowOf = (planned: ColumnPlan): ColumnRow => {
       codes: Object.entries(value.codes.map).map(([old, now]) => ({ old, new: now })),
     }),
   };
-  return isSameValue(expressionOf(row), value) ? row : other;
+  return isSameValue(expressionOf(row), planned.value) ? row : other;
 };
 
 /** Returns undefined for a row without a value: its column is not written. */

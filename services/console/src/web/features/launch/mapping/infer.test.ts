@@ -20,6 +20,10 @@ const sources = [
   sheet('库存', '仓库', '物料编码'),
   sheet('往来', '客户名称', '客户编码'),
   sheet('应收', '客户名称', '客户编码', '余额'),
+  {
+    ...sheet('欠款', '客户编码', '余额(万元)'),
+    sheet: { units: [{ column: '余额(万元)', factor: '10000', isMoney: true }] },
+  },
 ];
 const filled = { existingKeys: ['1'] };
 const targets = [
@@ -88,3 +92,13 @@ test('an amount of another sheet is added up by the shared code, for as long as 
   expect(map(plan, '往来', 't_party', { owed: ['往来', '客户编码'] }).queries).toBeUndefined();
   expect(withoutEntries(plan, plan.tables)).toEqual(empty);
 });
+
+test.each(['欠款', '往来'])(
+  'a sum in 万元 is converted for %s, and stays so when the form is opened again',
+  (from) => {
+    const plan = map({ source: { kind: 'files' } }, from, 't_party', { owed: ['欠款', '余额(万元)'] });
+    const owed = ({ tables }) => tables[0].columns.find(({ to }) => to === 'owed').value;
+    expect(owed(plan)).toMatchObject({ convert: { factor: '10000', scale: 2 } });
+    expect(owed(map(plan, from, 't_party'))).toEqual(owed(plan));
+  },
+);

@@ -1,7 +1,9 @@
 /** Proposes how a target column gets its value, once the user has only named the source column. */
+
 import type { DatabaseColumn, DatabaseTable } from '@perennial/client/client';
 import { meaningOf, singular, wordsOf } from '@perennial/domain/migration/draft/meaning';
 import { columnPrefix, matchNames } from '@perennial/domain/migration/draft/names';
+import { unitConversion } from '@perennial/domain/migration/draft/sheets';
 import type { TablePlan } from '@perennial/domain/migration/plan/rules';
 import { isAmountName, isNumeric } from '@perennial/domain/migration/reconciliation/amount-names';
 import { type ColumnRow, columnsRead } from './columns.ts';
@@ -17,6 +19,8 @@ export type Surroundings = {
 const idKinds: readonly DatabaseColumn['kind'][] = ['integer', 'uuid'];
 
 const namesOf = ({ columns }: DatabaseTable): string[] => columns.map(({ name }) => name);
+
+const withoutUnit = (name: string): string => name.replace(/\s*[(（][万千]?[元天][)）]$/, '');
 
 const isCode = (name: string): boolean => meaningOf(name)?.endsWith('number') === true;
 
@@ -80,7 +84,12 @@ export const inferRow = (
   table: DatabaseTable,
   picked: string,
 ): ColumnRow => {
-  if (table.name === around.from.name) return { to: column.name, ...ownValue(around, column, picked) };
+  const conversion = unitConversion(picked, column, table.sheet?.units);
+  if (table.name === around.from.name)
+    return {
+      to: column.name,
+      ...(conversion ? { how: 'from', from: picked, ...conversion } : ownValue(around, column, picked)),
+    };
   const shared = namesOf(around.from).filter((name) => name !== picked && namesOf(table).includes(name));
   const key = shared.find(isCode) ?? shared[0];
   const isSummed = isNumeric(column) && isAmountName(picked);
@@ -93,6 +102,7 @@ export const inferRow = (
     lookupValue: picked,
     isSummed,
     orNull: isSummed,
+    ...conversion,
   };
 };
 
@@ -109,9 +119,9 @@ export const suggestedRows = (around: Surroundings): ColumnRow[] => {
     const open = columns.filter((column) => !picks.has(column));
     const free = namesOf(from).filter((name) => ![...picks.values()].includes(name));
     const labels = open.flatMap((column) => labelOf(column) ?? []);
-    const { pairs } = matchNames(side(free, from.name), side(labels, to.name));
+    const { pairs } = matchNames(side(free.map(withoutUnit), from.name), side(labels, to.name));
     for (const column of open) {
-      const picked = pairs.get(labelOf(column) ?? '');
+      const picked = free.find((name) => withoutUnit(name) === pairs.get(labelOf(column) ?? ''));
       if (picked) picks.set(column, picked);
     }
   };

@@ -16,7 +16,7 @@ import { Failed, Loading } from '../../../parts/state.tsx';
 import { columnFields, labelOf, namesIn } from './column-fields.ts';
 import { ColumnPairs } from './column-pairs.tsx';
 import { Preview, type Sample, SampleRows, sampleQuery } from './sample.tsx';
-import { codeColumns } from './sheet-codes.ts';
+import { codeColumns } from './sheet-settings.ts';
 import {
   entryName,
   type Pair,
@@ -93,14 +93,22 @@ const formOf = (p: PlanFormTranslate, pair: Pair, sample: Sample | undefined): F
     hint: p('listedHint'),
     when: () => pair.plan.rollback?.strategy === 'reverse-delta',
   };
-  const { fields, bodyOf } = bind([columns, reason, listed, ...more], model);
+  const struck: Field = {
+    kind: 'pick',
+    name: 'struck',
+    label: p('struck'),
+    choices: choicesOf(['omit', 'keep'] as const, (choice) => p(`struck.${choice}`)),
+    when: () => Boolean(model.struck || pair.from.sheet?.doubts?.some(({ kind }) => kind === 'struck')),
+  };
+  const { fields, bodyOf } = bind([columns, reason, listed, struck, ...more], model);
   const slot = (name: string, render: Extract<Field, { kind: 'slot' }>['render']): Field => ({
     kind: 'slot',
     name,
     label: '',
     render,
   });
-  const isDrawnBySlot = ({ name }: Field): boolean => name !== reason.name && name !== listed.name;
+  const isDrawnBySlot = ({ name }: Field): boolean =>
+    [reason, listed, struck].every((one) => one.name !== name);
   return {
     bodyOf,
     fields: [

@@ -17,7 +17,7 @@ import {
 import { type ColumnRow, columnOf, columnsRead, rowOf } from './columns.ts';
 import { type Surroundings, suggestedRows } from './infer.ts';
 import { upsertKeyOf, withIdOfBalance, withParentIds } from './keys.ts';
-import { storedCodes, withStoredCodes } from './sheet-codes.ts';
+import { storedCodes, struckChoice, withStoredCodes, withStruckChoice } from './sheet-settings.ts';
 import { withSumShown, withSumsStored } from './sums.ts';
 
 export type WrittenPlan = Omit<Plan, 'tables'> & { tables?: TablePlan[]; plainTables?: string[] };
@@ -41,6 +41,7 @@ export type TableModel = {
   upsertKey?: string[];
   keyless?: boolean;
   storedCodes?: string[];
+  struck?: 'omit' | 'keep' | undefined;
   lossy?: string[];
   lossyReason?: string;
   unusedReason?: string;
@@ -108,6 +109,7 @@ export const tableModel = (pair: Pair): TableModel => {
     upsertKey: kept?.upsertKey,
     keyless: kept?.upsertKey?.length === 0,
     storedCodes: storedCodes(plan.source, from.name),
+    struck: struckChoice(plan.source, from.name),
     lossy: columns.filter(({ lossy }) => lossy).map((column) => column.to),
     lossyReason: columns.find(({ lossy }) => lossy)?.lossy,
     keepRows: kept ? plan.existingRows?.includes(to.name) : Boolean(to.existingKeys),
@@ -230,7 +232,11 @@ export const withMapping = (pair: Pair, model: TableModel): WrittenPlan => {
   const isLeft = (table: string): boolean => table === entry?.to && entries.every((one) => one.to !== table);
   return {
     ...plan,
-    source: withStoredCodes(plan.source, from.name, model.storedCodes),
+    source: withStruckChoice(
+      withStoredCodes(plan.source, from.name, model.storedCodes),
+      from.name,
+      model.struck,
+    ),
     ...(!isSameValue(next, entry) && {
       plainTables: orNone(plan.plainTables?.filter((name) => name !== entry?.name)),
       tables: entries,

@@ -1,4 +1,4 @@
-/** Whether a sheet's formatted codes are read as displayed (000101) or as stored (101). */
+/** How a sheet is read: its formatted codes as displayed (000101) or as stored (101), and what is struck through. */
 import type { SheetSettings, Source } from '@perennial/domain/migration/plan/rules';
 
 const sheetsOf = (source: Source | undefined): Record<string, SheetSettings> =>
@@ -19,3 +19,11 @@ export const withStoredCodes = (source: Source, table: string, stored: readonly 
   );
   return { ...source, sheets: { ...source.sheets, [table]: { ...source.sheets?.[table], codes } } };
 };
+
+export const struckChoice = (source: Source, table: string): SheetSettings['struck'] =>
+  sheetsOf(source)[table]?.struck;
+
+export const withStruckChoice = (source: Source, table: string, struck: SheetSettings['struck']): Source =>
+  struck === struckChoice(source, table) || source.kind !== 'files'
+    ? source
+    : { ...source, sheets: { ...source.sheets, [table]: { ...source.sheets?.[table], struck } } };
