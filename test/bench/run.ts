@@ -18,6 +18,7 @@ import type { Measured, Say } from './part.ts';
 import { registers } from './registers/subject.ts';
 import { asJson, asTable, machineNow } from './report.ts';
 import { search } from './search/subject.ts';
+import { sheets } from './sheets/subject.ts';
 import { ticket, ticketCases } from './ticket/subject.ts';
 import { upgrade, upgradeCases } from './upgrade/subject.ts';
 
@@ -47,6 +48,7 @@ const subjects: Record<
   upgrade,
   faults,
   registers,
+  sheets,
   channels,
   monitoring,
   memory,
@@ -62,7 +64,7 @@ subjects: ${Object.keys(subjects).join(', ')}
   --reps N          repetitions; default 5
   --case NAME       channels, clocks, cluster, console, contract-year, migrate, ticket, upgrade: only these parts; repeatable
   --tickets N       clocks (default 10000), contract-year (25000), backup, cluster, console, search (100000)
-  --against DIR     ticket: the checkout of another release, for the latency of a reply
+  --against DIR     sheets, ticket: the checkout of another release to compare with
   --outage SECONDS  clocks; default 120
   --rows N          migrate, upgrade; default 2000000
   --tables N        migrate; default 2000
