@@ -1,6 +1,6 @@
 # Moves the demo's ERP as its MariaDB customers run it to the new one. It differs from plan.postgres.yaml in what the
 # old database knows itself: real dates, unpadded codes, and text that may hold NUL.
-version: 1
+version: 3
 name: erp-mariadb-to-new
 site: acme-shanghai
 

@@ -1,6 +1,6 @@
 # Moves the demo's ERP of 2009 (SQL_ASCII PostgreSQL holding GBK) to the new one. Every rule has an id: it stands in the
 # quarantine and in the report. Names on the left of `to` lines are the new system's, those after `from` the old one's.
-version: 1
+version: 3
 name: erp-2009-to-new
 site: acme-suzhou
 

@@ -112,8 +112,8 @@ const findingsOf = async (flavour: Flavour, source: SourcePort): Promise<string[
   await target.close();
   return findings
     .filter(
-      ({ level, code, text }) =>
-        level === 'error' || code === 'encoding' || text?.code.startsWith('encoding.'),
+      ({ level, code, messageCode }) =>
+        level === 'error' || code === 'encoding' || messageCode?.startsWith('encoding.'),
     )
     .map(({ path, message }) => `${path} ${message}`);
 };

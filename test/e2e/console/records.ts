@@ -86,7 +86,7 @@ export const migrationPlan = async (world: World, table: 'item' | 'lot', rehears
   await world.inDatabase(`${table}_new`, create);
   const columns = ['id', 'name'].map((column) => ({ to: column, value: { from: column } }));
   return {
-    version: 1,
+    version: 3,
     name: table,
     site: 'acme-shanghai',
     source: { kind: 'postgres', connection: `env:JOURNEY_${table.toUpperCase()}_OLD` },

@@ -12,7 +12,6 @@ import {
 } from '@perennial/messages/message';
 import { advice, withRemedy } from '../input/advice.ts';
 import type { Finding, FindingLevel } from './check/rules.ts';
-import type { CodedText } from './verdict/rules.ts';
 
 type Named<Code> = Code extends MessageCode
   ? MessageArgs<Code> extends [infer Params]
@@ -35,19 +34,11 @@ export const explained = <Code extends MessageCode>(
   params: ParamsFor<Code, string | number | Text>,
 ): Message => withRemedy(adviceFor(code, params));
 
-const inEnglish = (params: Readonly<Record<string, string | number | Text>>): CodedText['params'] =>
-  Object.fromEntries(
-    Object.entries(params).map(([name, one]) => [name, typeof one === 'object' ? one.message : one]),
-  );
-
-/** The `evidence` and `text` of a check's result or a run's finding. */
+/** The `evidence` of a check's result or a run's finding. */
 export const evidenceOf = <Code extends MessageCode>(
   code: Code,
   params: ParamsFor<Code, string | number | Text>,
-): Coded<'evidence'> & { text: CodedText } => ({
-  ...asEvidence(explained(code, params)),
-  text: { code, params: inEnglish(params) },
-});
+): Coded<'evidence'> => asEvidence(explained(code, params));
 
 /** A finding of `migrate validate`. Its `code` is the message's, unless a released `kind` has to stay. */
 export const planFinding = <Code extends MessageCode>(
@@ -56,4 +47,4 @@ export const planFinding = <Code extends MessageCode>(
   code: Code,
   params: ParamsFor<Code>,
   kind: string = code,
-): Finding => ({ level, path, code: kind, ...adviceFor(code, params), text: { code, params } });
+): Finding => ({ level, path, code: kind, ...adviceFor(code, params) });

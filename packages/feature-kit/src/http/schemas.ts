@@ -188,12 +188,6 @@ export const phaseClockSchema = model('PhaseClock', {
   escalatedAt: instant.optional(),
 });
 
-/** A text by its code in the message catalogue. */
-export const messageSchema = model('Message', {
-  code: z.string(),
-  params: z.record(z.string(), z.union([z.string(), z.number()])),
-});
-
 /** An approval that a migration or an upgrade has requested at one of its gates. */
 export const gateApprovalShape = <const Gates extends readonly string[]>(gates: Gates) => ({
   no: z.string(),

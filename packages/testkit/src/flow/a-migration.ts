@@ -4,8 +4,14 @@ import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { type Opening, openRun } from '@perennial/domain/migration/run/open';
 import { aPlan as smallPlan } from '@perennial/domain/migration/testing/a-migration';
 
-/** That of the domain's tests, for `legacy()` and `fresh()` there. */
-export const aPlan = (over: Partial<Plan> = {}): Plan => ({ ...smallPlan(), ...over });
+/** That of the domain's tests, for `legacy()` and `fresh()` there. Two open runs cannot share a target, so each name has its own. */
+export const aPlan = (over: Partial<Plan> = {}): Plan => ({
+  ...smallPlan(),
+  ...(over.name && {
+    target: { kind: 'postgres', connection: `secret:${over.name.replaceAll(/\W/g, '_')}` },
+  }),
+  ...over,
+});
 
 export type Opened = ReturnType<typeof openRun> & { plan: { hash: string; plan: Plan; text: string } };
 

@@ -16,24 +16,23 @@ type Outcome = Omit<CheckResult, 'level' | 'id'>;
 const named = 20;
 
 const unequal = (code: 'proof.rowsDiffer' | 'proof.sourceInUse', found: readonly Difference[]): Outcome => {
-  const { text, ...head } = evidenceOf(code, { summary: summaryOf(found, 0) });
+  const head = evidenceOf(code, { summary: summaryOf(found, 0) });
   return {
     verdict: 'failed',
-    text,
     ...asEvidence(multiline([evidenceIn(head), ...found.slice(0, named).map(describe)])),
   };
 };
 
 const equal = ({ sourceRows: rows, quarantined, differences }: Comparison): Outcome => {
   const counts = { rows, quarantined: quarantined.length };
-  const { text, ...head } =
+  const head =
     differences.length === 0
       ? evidenceOf('proof.equal', counts)
       : evidenceOf('proof.equalButLaterWrites', { ...counts, written: rowsIn(differences) });
   const listed = quarantined
     .slice(0, named)
     .map((key) => msg('proof.quarantinedRow', { key: key.join(', ') }));
-  return { verdict: 'passed', text, ...asEvidence(multiline([evidenceIn(head), ...listed])) };
+  return { verdict: 'passed', ...asEvidence(multiline([evidenceIn(head), ...listed])) };
 };
 
 /** Reverse replication into a view's tables changes the view, and the affected rows are unknown. */

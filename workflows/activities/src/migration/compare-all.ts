@@ -31,7 +31,7 @@ import { scopeChecks } from './scope.ts';
 import { stepResultOf } from './step-result.ts';
 import { verifyJobOf } from './verify-table.ts';
 
-type Outcome = Pick<CheckResult, 'verdict' | 'evidence' | 'text'>;
+type Outcome = Pick<CheckResult, 'verdict' | 'evidence'>;
 type Compared = Map<string, Comparison>;
 
 const isEqual = ({ differences, truncated }: Comparison): boolean => differences.length === 0 && !truncated;

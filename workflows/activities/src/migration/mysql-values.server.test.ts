@@ -148,9 +148,6 @@ onMysqlServers((aSource, isMariadb) => {
       'probe failed',
       expect.stringContaining('Add `t.name: [latin1, gbk]`'),
     ]);
-    expect(await findingsOf({ ...run.plan, version: 1 }, [from, to], 'encoding')).toEqual([
-      expect.stringContaining('limit: 1 of 8193'),
-    ]);
     await run.load();
     expect(await to.sql('select count(*), (select count(*) from perennial.quarantine) from t')).toEqual([
       '8192|1',

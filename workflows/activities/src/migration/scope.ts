@@ -27,9 +27,9 @@ export const accountingChecks = (items: readonly Item[], { limits }: Coverage): 
   const errors = findingsOf(items).filter(({ level }) => level === 'error');
   const summary = evidenceOf(limits.length === 0 ? 'scope.accounted' : 'scope.limited', {});
   if (errors.length === 0) return [{ level: 'L0', id: 'scope', verdict: 'passed', ...summary }];
-  return errors.map(({ text, ...finding }) => ({
+  return errors.map((finding) => ({
     level: 'L0',
-    id: `scope.${Object.values(text?.params ?? {}).join() || 'access'}`.slice(0, 100),
+    id: `scope.${Object.values(finding.messageParams ?? {}).join() || 'access'}`.slice(0, 100),
     verdict: 'failed',
     ...asEvidence(withRemedy(finding)),
   }));

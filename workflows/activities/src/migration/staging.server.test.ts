@@ -117,7 +117,6 @@ test('exported sheets are drafted, filtered, loaded, and proven after staging wa
   expect(await validate({ staging: undefined })).toContain('error staging:');
   const source = { kind: 'files', connection: 'env:OLD' } as const;
   expect((await validate({ source })).match(/error sheet:/g)).toHaveLength(5);
-  expect(await validate({ source, version: 2 })).toContain('warning limit: These rows of 客户');
 
   expect(await run.toGo()).toEqual([]);
   expect(await to.sql('SELECT warehouse, count(*), sum(amount) FROM opening_stock GROUP BY 1')).toEqual([

@@ -15,10 +15,7 @@ export const countMisread = (scan: ColumnScan, planned: readonly Encoding[]): Te
     column: scan.column,
     texts: count(() => true),
     unread,
-    readAs: {
-      'utf-8': count((detected) => detected.includes('utf-8')),
-      'gb18030': count((detected) => detected.includes('gbk')),
-    },
+    utf8: count((detected) => detected.includes('utf-8')),
     detection: { planned, needed: encodingsNeeded(scan, planned.map(familyOf)[0]), other: unread - damaged },
   };
 };

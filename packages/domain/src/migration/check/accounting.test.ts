@@ -37,8 +37,10 @@ const read = (text: string): Plan => {
 const { text } = draftPlan(source, target);
 const found = (plan: Plan, from = source, to = target) =>
   checkPlan(plan, from, to, {})
-    .filter((one) => one.text?.code.startsWith('scope.'))
-    .map(({ level, text }) => [level, text?.code, ...Object.values(text?.params ?? {})].join(' '));
+    .filter((one) => one.messageCode?.startsWith('scope.'))
+    .map(({ level, messageCode, messageParams = {} }) =>
+      [level, messageCode, ...Object.values(messageParams)].join(' '),
+    );
 
 test('each table, column, sequence and large object that a plan leaves behind is an error', () =>
   expect(found(read(text.replace('largeObjects: true', '')))).toEqual([

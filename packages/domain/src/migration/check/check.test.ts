@@ -22,7 +22,7 @@ const world = (over: Partial<World> = {}): World => ({
 const check = (over: Partial<World> = {}): Finding[] => {
   const w = world(over);
   return checkPlan(w.plan, w.source, w.target, w.facts).filter(
-    (one) => one.level !== 'info' && !one.text?.code.startsWith('scope.'),
+    (one) => one.level !== 'info' && !one.messageCode?.startsWith('scope.'),
   );
 };
 
@@ -380,7 +380,7 @@ describe('keys', () => {
 
   test('changes of rows that are taken for one are not followed', () =>
     expect(told(check({ plan: withItem({ mergeOn: ['name'] }) }))).toEqual([
-      'warning /tables/0/splits mapping.mergedSplits',
+      'error /tables/0/splits mapping.mergedSplits',
       'error /tables/0/delta delta',
     ]));
 

@@ -68,7 +68,7 @@ const asWritten = ({ tables }: Plan): ((finding: Finding) => Finding) => {
     const isListed = Number(at) >= firstPlain;
     if (table === undefined || !(isListed || Number(column) >= table.columns.length)) return finding;
     const path = isListed ? `/plainTables/${Number(at) - firstPlain}` : `/tables/${at}/otherColumns`;
-    const isNamed = finding.text !== undefined && column === undefined;
+    const isNamed = finding.messageParams?.table !== undefined && column === undefined;
     if (isNamed) return { ...finding, path };
     return { ...finding, path, ...msg('list.labelled', { name: table.name, cause: messageOf(finding) }) };
   };

@@ -159,7 +159,7 @@ export const gateFindings = (plan: Plan, target: SchemaInfo): Finding[] => [
   ...(plan.loadOnly || plan.approvals.goNoGo !== undefined
     ? []
     : [planFinding('error', '/approvals/goNoGo', 'gates.noGoPolicy', {}, 'missing')]),
-  ...(plan.notInService && !(plan.loadOnly && plan.version >= 3)
+  ...(plan.notInService && !plan.loadOnly
     ? [planFinding('error', '/notInService', 'loadOnly.notInService', {})]
     : []),
   ...thresholdFindings(plan),

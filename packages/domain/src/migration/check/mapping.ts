@@ -127,14 +127,7 @@ export const mappingFindings = (
     ...onMergeFindings(table, target, `/tables/${i}`),
     ...lookupFindings(table, plan, facts, `/tables/${i}`),
     ...(table.mergeOn && table.splits?.length && plan.cutover
-      ? [
-          planFinding(
-            plan.version === 1 ? 'warning' : 'error',
-            `/tables/${i}/splits`,
-            'mapping.mergedSplits',
-            { table: table.name },
-          ),
-        ]
+      ? [planFinding('error', `/tables/${i}/splits`, 'mapping.mergedSplits', { table: table.name })]
       : []),
   ]),
 ];

@@ -2,7 +2,6 @@
 
 import type { Advice } from '@perennial/messages/plain';
 import type { Encoding } from '../plan/rules.ts';
-import type { CodedText } from '../verdict/rules.ts';
 
 export type FindingLevel = 'error' | 'warning' | 'info';
 
@@ -11,9 +10,6 @@ export type Finding = Advice & {
   level: FindingLevel;
   path: string;
   code: string;
-
-  /** What `message` and `remedy` were rendered from. */
-  text?: CodedText;
   /** Set on a warning that arises only because files declare no types. Names the target's column. */
   routine?: { table: string; column: string };
   line?: number;
@@ -30,7 +26,8 @@ export type TextSample = {
   /** How many are invalid in the plan's encoding. */
   unread: number;
   /** How many are valid in each encoding. */
-  readAs: Record<'utf-8' | 'gb18030', number>;
+  /** Those that are valid UTF-8. */
+  utf8: number;
   /** `other` counts the values that look like an encoding that is not `planned`. Absent from older workers. */
   detection?: { planned: readonly Encoding[]; needed: readonly Encoding[]; other: number };
 };

@@ -243,7 +243,7 @@ export const stateFindings = (
   facts: PlanFacts,
 ): Finding[] => [
   ...encodingFindings(plan, source, target),
-  ...textFindings(plan, source, facts),
+  ...textFindings(plan, facts),
   ...textSettingFindings(plan, source),
   ...rowFindings(plan, facts),
   ...rightFindings(plan, source, target, facts),

@@ -15,7 +15,9 @@ export const unmappedExclusions = (written: Plan, source: SchemaInfo, target: Sc
   for (const kind of ['tables', 'columns', 'sequences'] as const) {
     const names = listSource({ ...plan, exclude: [...(plan.exclude ?? []), ...drafted] }, source, target)
       .filter((item) => item.kind === kind)
-      .filter(({ outcome }) => typeof outcome !== 'string' && openFindings.includes(outcome.text?.code ?? ''))
+      .filter(
+        ({ outcome }) => typeof outcome !== 'string' && openFindings.includes(outcome.messageCode ?? ''),
+      )
       .map(({ name }) => name);
     if (names.length > 0) drafted.push({ reason: unmappedReasons[kind], [kind]: names });
   }

@@ -58,7 +58,7 @@ export type SheetSettings = {
   /** Rows and cells that are struck through. */
   struck?: 'omit' | 'keep';
   /** Codes keep the spaces around them. */
-  spaces?: 'keep';
+  spaces?: 'trim' | 'keep';
   /** A column may show several currencies, although only its numbers are migrated. */
   currencies?: 'mixed';
 };
@@ -206,7 +206,7 @@ export const phases = [
 export type Phase = (typeof phases)[number];
 
 export type Plan = {
-  /** A later version is refused where an earlier one gets a warning and a limited proof. */
+  /** Versions 1 and 2 are read only for runs that exist, whose proofs say what they leave out. */
   version: 1 | 2 | 3;
   name: string;
   site: string;

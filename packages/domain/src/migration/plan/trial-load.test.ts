@@ -28,7 +28,6 @@ test.each([
   ['other signers', { approvals: { load: 'engineer' } }],
   ['statements of its own', { createTarget: { beforeLoad: 'DROP TABLE party' } }],
   ['a cutover', { loadOnly: false }],
-  ['a version without a reconciliation', { version: 2 }],
   ['a target in service', { notInService: false }],
 ])('it does not cover %s', (_, change) => {
   expect(coversTrialLoad(approved, { ...approved, ...change })).toBe(false);

@@ -20,9 +20,7 @@ const frameOf = ({ site, source, target, staging, approvals, createTarget }: Pla
 export const coversTrialLoad = (approved: Plan, later: Plan): boolean => {
   const named = targetTables(approved);
   return (
-    [approved, later].every(
-      ({ notInService, loadOnly, version }) => notInService && loadOnly && version >= 3,
-    ) &&
+    [approved, later].every(({ notInService, loadOnly }) => notInService && loadOnly) &&
     frameOf(approved) === frameOf(later) &&
     targetTables(later).every((table) => named.includes(table))
   );

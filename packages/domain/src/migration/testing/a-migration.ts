@@ -65,7 +65,7 @@ export const itemPlan = (): TablePlan => ({
 const hour = 3_600_000;
 
 export const aPlan = (): Plan => ({
-  version: 1,
+  version: 3,
   name: 'acme-2026',
   site: 'acme-shanghai',
   source: { kind: 'postgres', connection: 'secret:legacy' },

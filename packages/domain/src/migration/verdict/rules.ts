@@ -1,9 +1,6 @@
 /** What a check of a migration found. Only `passed` lets a gate open: what was skipped or could not be measured does not. */
 import type { Coded } from '@perennial/messages/plain';
 
-/** A message's code in the catalogue, and its parameters. */
-export type CodedText = { code: string; params: Readonly<Record<string, string | number>> };
-
 export const verdicts = ['passed', 'failed', 'inconclusive', 'skipped'] as const;
 export type Verdict = (typeof verdicts)[number];
 
@@ -19,8 +16,6 @@ export type CheckResult = Coded<'evidence'> &
     /** `counts`, `checksum`, or the invariant's id. */
     id: string;
     verdict: Verdict;
-    /** A released field of a proof's results. Translation uses `evidenceCode`. */
-    text?: CodedText;
   };
 
 /** An empty list is inconclusive, not a pass. */

@@ -2,6 +2,7 @@ import { allServices } from '@perennial/domain/contract/testing/files';
 import { termsOf } from '@perennial/domain/migration/run/terms/rules';
 import { requestKinds } from '@perennial/domain/ticket/rules';
 import { aPlan } from '@perennial/testkit/flow/a-migration';
+import { freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type MigrationWorld, openMigrationWorld } from '../../testing/migration-world.ts';
 import { aBody, aContract } from '../../testing/tenant.ts';
@@ -29,7 +30,11 @@ const contractWith = async (id: string, clauses: Parameters<typeof allServices>[
 const one = { included: true, entitlement: { unit: 'count', amount: 1, per: 'year' } };
 const openTicket = async (over: object) => (await m.say('mo', 'POST', '/v1/tickets', aBody(over))).json.no;
 const migrate = (over: object = {}) =>
-  m.say('ann', 'POST', '/v1/migrations', { plan: aPlan(), ticket: 'none', ...over });
+  m.say('ann', 'POST', '/v1/migrations', {
+    plan: aPlan({ name: freshName('plan') }),
+    ticket: 'none',
+    ...over,
+  });
 
 test('tickets can move each of the twelve counters, and a request is not service desk work', async () => {
   const used = await contractWith('acme-a', {});

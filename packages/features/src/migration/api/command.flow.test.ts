@@ -243,6 +243,7 @@ test('where the plan says so the old system is stopped within a window of its si
 
 test('a reload restarts a run before its load, and afterwards opens one successor', async () => {
   const no = await m.started();
+  const { target } = (await m.say('ann', 'GET', `/v1/migrations/${no}/plan`)).json.plan;
   expect((await post('ann', no, 'reload')).json).toMatchObject({ no, planVersion: 2, reloads: 1 });
   const phases = [{ phase: 'load', plannedMs: 1, startedAt: 0, pausedMs: 0 } as const];
   await m.flow.become(m.workflowOf(no), { phase: 'load', phases });
@@ -258,11 +259,13 @@ test('a reload restarts a run before its load, and afterwards opens one successo
     replacedBy: next,
     abort: { keepsRows: true },
   });
-  expect(await post('ann', no, 'reload', { plan: aPlan() })).toMatchObject(refusal('state.replaced'));
+  expect(await post('ann', no, 'reload', { plan: aPlan({ target }) })).toMatchObject(
+    refusal('state.replaced'),
+  );
   expect((await post('lei', no, 'prove')).json.why).toContain(`Prove ${next}`);
 
   await m.flow.become(m.workflowOf(next), { state: 'aborted', outcome: 'aborted' });
-  const { json: third } = await post('ann', next, 'reload', { plan: aPlan() });
+  const { json: third } = await post('ann', next, 'reload', { plan: aPlan({ target }) });
   expect(third).toMatchObject({ replaces: next });
   const { json: stored } = await m.say('ann', 'GET', `/v1/migrations/${third.no}/plan`);
   expect(stored).toMatchObject({ plan: { replaces: no } });

@@ -8,6 +8,7 @@ import type { Finding } from '@perennial/domain/migration/check/rules';
 import { windowFindings } from '@perennial/domain/migration/check/windows';
 import { downtimeFindings } from '@perennial/domain/migration/describe/downtime';
 import { type Copied, copiedBefore } from '@perennial/domain/migration/describe/estimate';
+import { planFinding } from '@perennial/domain/migration/message';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import type { Site } from '@perennial/domain/register/schema';
@@ -84,6 +85,9 @@ export const inspectPlan = async (
   const runs = await deps.store.migrations.list(scope, { site: plan.site, limit: lastRuns });
   const copied = copiedBefore(runs.items);
   const ofSite = [
+    ...(plan.version < 3
+      ? [planFinding('error', '/version', 'plan.oldVersion', { version: plan.version })]
+      : []),
     ...(site ? await windowFindingsOf(deps, scope, plan, site) : [noSite(plan.site)]),
     ...(await hourFindingsOf(deps, scope, plan)),
     ...downtimeFindings(plan, source, copied),

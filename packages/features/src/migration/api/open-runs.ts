@@ -22,7 +22,7 @@ const contestedTable = (plan: Plan, other: Plan): string | undefined => {
   return undefined;
 };
 
-/** Plans before version 3 could always be opened twice, so they get a warning. `own`: the run of a repeated request. */
+/** `own`: the run of a repeated request. */
 export const openRunFindings = async (
   { migrations }: Store,
   scope: Scope,
@@ -35,8 +35,7 @@ export const openRunFindings = async (
     if (abort) continue;
     const other = await migrations.plan(scope.tenant, planHash);
     const table = other && contestedTable(plan, other.plan);
-    if (table)
-      return [planFinding(plan.version >= 3 ? 'error' : 'warning', '/target', 'load.openRun', { no, table })];
+    if (table) return [planFinding('error', '/target', 'load.openRun', { no, table })];
   }
   return [];
 };

@@ -61,10 +61,11 @@ test('YAML as the body, its text in JSON and the plan itself are one plan', asyn
     raw: text,
     type: 'application/yaml',
   });
-  const inJson = await open({ plan: text });
-  const itself = await open({ plan });
-  expect(new Set([yaml, inJson, itself].map(({ json }) => json.planHash)).size).toBe(1);
-  const { json } = await m.say('lei', 'GET', `/v1/migrations/${itself.json.no}/plan`);
+  for (const given of [text, plan])
+    expect((await m.say('ann', 'POST', '/v1/migrations/check', { plan: given })).json.planHash).toBe(
+      yaml.json.planHash,
+    );
+  const { json } = await m.say('lei', 'GET', `/v1/migrations/${yaml.json.no}/plan`);
   expect(json).toMatchObject({ text: expect.stringContaining('agreed on Monday') });
 });
 
@@ -240,17 +241,14 @@ test('a draft that is sent again with its key uses the first attempt’s jobs', 
   expect([await draft('first-draft'), await draft('second-draft')]).toEqual([200, 503]);
 });
 
-test('a second run of the same rows is refused until the first has ended; an older plan is warned', async () => {
+test('a second run of the same rows is refused until the first has ended', async () => {
   const target = { kind: 'postgres', connection: 'secret:TWICE' } as const;
-  const plan = aPlan({ version: 3, target });
+  const plan = aPlan({ target });
   const { no } = (await open({ plan }, 'first-of-two')).json;
   const naming = expect.objectContaining({ code: 'load.openRun', message: expect.stringContaining(no) });
   expect((await open({ plan }, 'first-of-two')).json.no).toBe(no);
   expect((await open({ plan })).json.errors).toEqual([naming]);
-  const older = (await open({ plan: aPlan({ target }) })).json;
-  expect(older.findings).toContainEqual(naming);
-  for (const one of [no, older.no])
-    await m.say('ann', 'POST', `/v1/migrations/${one}/abort`, { reason: 'opened twice' });
+  await m.say('ann', 'POST', `/v1/migrations/${no}/abort`, { reason: 'opened twice' });
   expect((await open({ plan })).status).toBe(201);
 });
 
@@ -273,4 +271,17 @@ test('a reload lists the tables that another run has added to under existingRows
   const { json } = await m.say('ann', 'POST', `/v1/migrations/${no}/reload`, {}, { key: 'reload-beside' });
   expect(json).toMatchObject({ no });
   expect((await m.say('lei', 'GET', `/v1/migrations/${no}/plan`)).json.plan.existingRows).toEqual([to]);
+});
+
+test.each([1, 2] as const)('a plan of version %i is refused by check, start and edit', async (version) => {
+  const plan = aPlan({ name: freshName('plan'), version });
+  const fault = { path: '/version', message: expect.stringContaining(`version ${version} cannot`) };
+  const checked = await m.say('ann', 'POST', '/v1/migrations/check', { plan });
+  expect(checked.json.findings).toContainEqual(expect.objectContaining({ level: 'error', ...fault }));
+  expect((await open({ plan })).json.errors).toMatchObject([fault]);
+  const edited = await m.say('ann', 'POST', `/v1/migrations/${await m.opened()}/edit-plan`, {
+    plan,
+    reason: 'last year’s file',
+  });
+  expect(edited.json.errors).toMatchObject([fault]);
 });

@@ -51,8 +51,8 @@ const headOf = ({ scope: { actor, requestId }, receivedAt }: Reload, id: string)
 const validPlan = async (deps: IntakeDeps, reload: Reload): Promise<GivenPlan> => {
   const { scope, given, key } = reload;
   const { findings } = await inspectPlan(deps, scope, given, key);
-  const shared = findings.flatMap(({ text }) =>
-    text?.code === 'load.otherRows' ? `${text.params?.table}` : [],
+  const shared = findings.flatMap(({ messageCode, messageParams }) =>
+    messageCode === 'load.otherRows' ? `${messageParams?.table}` : [],
   );
   // `createTarget` would drop those tables.
   const keeping = given.plan.createTarget ? given : withExistingRows(given, shared);

@@ -24,6 +24,8 @@ export const reload = {
   'reload.notAsSigned': '{why} The reconciliation does not cover this.',
   'reload.notAsSigned.remedy':
     'Revert the changes and retry, or accept the risk if users have begun to work in the new system.',
+  'plan.oldVersion': 'A plan of version {version} cannot begin a migration or a reload.',
+  'plan.oldVersion.remedy': 'Set `version: 3`, and run `perennial migrate validate`.',
   'reload.parentMissing': '{column} refers to the old key {key}, which {parent} has not loaded.',
   'reload.notLoaded':
     '{table} is not loaded yet, and the rows of a rehearsal cannot be fixed or retried. Correct the source or the plan, then reload the migration.',

@@ -111,10 +111,6 @@ export const remedy = {
   'remedy.joinUnique': 'Join on unique columns.',
   'remedy.joinUniqueKey': 'Join on a unique key of the merged table.',
   'remedy.splitKey': "Give the table a primary key made of the parent's key and $index, and map it.",
-  'remedy.fileEncoding': 'Set "encoding": "{encoding}" in {table}.columns beside the file.',
-  'remedy.ownPlan': 'Migrate "{table}" in a separate plan with `encoding: {encoding}`.',
-  'remedy.useEncoding': 'Set `encoding: {encoding}`, which reads them correctly.',
-  'remedy.inspect': 'Check the values in the source.',
   'remedy.readStats': 'Run GRANT pg_read_all_stats for that user.',
   'remedy.replicationClient':
     'Run GRANT REPLICATION CLIENT ON *.* for that user (SLAVE MONITOR from MariaDB 10.5).',

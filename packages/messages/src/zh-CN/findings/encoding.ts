@@ -5,8 +5,6 @@ export const encoding = {
   'encoding.target': '目标库的编码为 {encoding}，无法存储所有字符。',
   'encoding.unknown': '源库（{encoding}）未声明文本编码。',
   'encoding.mismatch': '源库的编码为 {own}，按 {encoding} 读取会使所有非 ASCII 字符出错。',
-  'encoding.misread': '“{table}”.“{column}”抽样的 {texts} 个值中，有 {unread} 个无法按 {encoding} 读取。',
-  'encoding.misreadMore': '{first}另有 {count} 列存在同样的问题。',
   'encoding.other': '{column} 的 {texts} 个非 ASCII 值中，有 {count} 个疑似不是方案指定的 {planned} 编码。',
   'encoding.other.remedy':
     '请在 source.columnEncodings 中添加 `{column}: [{needed}]`。如属误判，请在该处直接指定一种编码（不加方括号）。',

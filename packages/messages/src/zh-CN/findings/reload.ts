@@ -21,6 +21,8 @@ export const reload = {
   'reload.rowsDiffer': '载入后，{table} 中的数据已被修改、新增或删除。',
   'reload.notAsSigned': '{why}对账单不涵盖这些改动。',
   'reload.notAsSigned.remedy': '请撤销改动后重试；如用户已开始使用新系统，可接受此风险。',
+  'plan.oldVersion': '版本 {version} 的方案不能再用于发起迁移或重新载入。',
+  'plan.oldVersion.remedy': '请改为 `version: 3`，再运行 `perennial migrate validate`。',
   'reload.parentMissing': '{column} 引用的旧键 {key} 不在 {parent} 已载入的数据中。',
   'reload.notLoaded': '{table} 尚未正式载入，演练中的隔离行不能修正或重试。请更正源数据或方案后重新载入。',
   'reload.replaced': '{no} 已由 {by} 重新载入，请改为对 {by} 操作。',

@@ -111,10 +111,6 @@ export const remedy = {
   'remedy.joinUnique': '请按唯一的列关联。',
   'remedy.joinUniqueKey': '请按被合并表的唯一键关联。',
   'remedy.splitKey': '请以父表的键和 $index 组成该表的主键，并完成映射。',
-  'remedy.fileEncoding': '请在文件旁的 {table}.columns 中设置 "encoding": "{encoding}"。',
-  'remedy.ownPlan': '请用单独的方案迁移“{table}”，并设置 `encoding: {encoding}`。',
-  'remedy.useEncoding': '请设置 `encoding: {encoding}`，该编码可正确读取。',
-  'remedy.inspect': '请检查源库中的实际取值。',
   'remedy.readStats': '请为该用户执行 GRANT pg_read_all_stats。',
   'remedy.replicationClient':
     '请为该用户执行 GRANT REPLICATION CLIENT ON *.*（MariaDB 10.5 起为 SLAVE MONITOR）。',

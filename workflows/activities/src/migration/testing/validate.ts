@@ -12,6 +12,6 @@ export const findingsOf = (plan: Plan, [from, to]: [Database, Database], prefix:
     plan,
     async (run) =>
       checkPlan(plan, await run.sourceInfo(), await run.targetInfo(), await factsOf(run))
-        .filter(({ text }) => text?.code.startsWith(prefix))
+        .filter(({ messageCode }) => messageCode?.startsWith(prefix))
         .map(({ code, message }) => `${code}: ${message}`),
   );

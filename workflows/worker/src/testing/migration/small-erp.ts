@@ -61,7 +61,7 @@ const table = (name: keyof Tables, rules: Partial<TablePlan> = {}): TablePlan =>
 });
 
 export const planFor = (source: Source, target: ConnectionName): Plan => ({
-  version: 1,
+  version: 3,
   name: `small ERP from ${source.kind}`,
   site: 'acme-shanghai',
   source,

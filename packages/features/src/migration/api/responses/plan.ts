@@ -8,7 +8,6 @@ import {
   tablePrivileges,
   valueKinds,
 } from '@perennial/domain/migration/schema-info/rules';
-import { messageSchema } from '@perennial/feature-kit/http/schemas';
 import { adviceFields, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 
@@ -19,7 +18,6 @@ export const migrationFindingSchema = model('MigrationFinding', {
   message: z.string(),
   remedy: z.string(),
   ...adviceFields,
-  text: messageSchema.optional(),
   routine: z.object({ table: z.string(), column: z.string() }).optional(),
   line: z.number().optional(),
 });

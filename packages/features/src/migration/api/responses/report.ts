@@ -18,7 +18,6 @@ import {
   auditRecordRefSchema,
   fieldChangeSchema,
   intervalSchema,
-  messageSchema,
   personRefSchema,
   recordRefSchema,
   seatSchema,
@@ -80,7 +79,6 @@ export const proofSchema = model('Proof', {
   results: z.array(
     z.object({
       ...tableCheckSchema.shape,
-      text: messageSchema.optional(),
       summary: z.string().optional(),
       summaryCode: z.string().optional(),
       summaryParams: jsonObject.optional(),
