@@ -1,6 +1,6 @@
 import { awkwardTexts, controlsIn, squeezed } from '@perennial/testkit/awkward-text';
 import { expect, test } from 'vitest';
-import { markdownText, oneLine, summaryLine, withoutControls } from './rules.ts';
+import { markdownText, oneLine, summaryLine, timelineLabel, withoutControls } from './rules.ts';
 
 test.each(awkwardTexts)('$name: no control character remains, and every other does', ({ text, shown }) => {
   expect(controlsIn(withoutControls(text))).toEqual([]);
@@ -24,3 +24,6 @@ test('text is shortened before it is escaped, and between characters', () => {
   expect(oneLine('📦📦📦📦', 3)).toBe('📦📦…');
   expect(oneLine('📦📦📦', 3)).toBe('📦📦📦');
 });
+
+test('a label of the timeline is not escaped', () =>
+  expect(timelineLabel('R&D', '1/2', '_tmp')).toBe('R&D · 1/2 · _tmp'));

@@ -38,9 +38,12 @@ const escapeMarkdown = (found: string, link?: string): string => {
 export const markdownText = (text: string, max = 200): string =>
   oneLine(text, max).replace(markdownSyntax, escapeMarkdown);
 
-/** A summary for Temporal UI, which renders it as Markdown. */
-export const summaryLine = (...parts: readonly string[]): string =>
-  markdownText(parts.filter(Boolean).join(' · '), 120);
+/** The label of an activity or a timer. Temporal UI's timeline shows it as plain text. */
+export const timelineLabel = (...parts: readonly string[]): string =>
+  oneLine(parts.filter(Boolean).join(' · '), 120);
+
+/** A workflow's summary. Temporal UI renders it as Markdown. */
+export const summaryLine = (...parts: readonly string[]): string => markdownText(timelineLabel(...parts));
 
 /** At most `max` UTF-16 units, ending with an ellipsis where text was cut. Never splits a surrogate pair. */
 export const shorten = (text: string, max: number): string =>

@@ -4,7 +4,7 @@
  */
 
 import type { RowCounts, TableState } from '@perennial/domain/migration/run/rules';
-import { summaryLine } from '@perennial/domain/text/rules';
+import { timelineLabel } from '@perennial/domain/text/rules';
 import type { Coded } from '@perennial/messages/plain';
 import {
   ActivityCancellationType,
@@ -71,7 +71,7 @@ export const copyTable = async (input: CopyTableInput): Promise<RowCounts> => {
     retry: { initialInterval: '1s', maximumInterval: '30s' },
     // The parent undoes the load only once nobody writes any more.
     cancellationType: ActivityCancellationType.WAIT_CANCELLATION_COMPLETED,
-    summary: summaryLine(no, load, table),
+    summary: timelineLabel(no, load, table),
     priority: { priorityKey: 4, fairnessKey: tenant.slice(0, 64) },
   });
 

@@ -1,6 +1,6 @@
 /** Names of timers in Temporal UI. The English name is the deadline's label. */
 import { type Display, translator } from '@perennial/domain/flow/display/rules';
-import { markdownText } from '@perennial/domain/text/rules';
+import { timelineLabel } from '@perennial/domain/text/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { workflowDisplay } from './describe.ts';
 
@@ -66,5 +66,5 @@ export const timerOptions = (
   label: string,
   display = workflowDisplay(),
 ): { summary: string } => ({
-  summary: markdownText(`${owner} ${deadlineName(label, display)}`, 120),
+  summary: timelineLabel(`${owner} ${deadlineName(label, display)}`),
 });

@@ -2,7 +2,7 @@
 
 import { copyHashOf, loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { Limits, MigrationRecord } from '@perennial/domain/migration/run/rules';
-import { markdownText } from '@perennial/domain/text/rules';
+import { timelineLabel } from '@perennial/domain/text/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { ActivityCancellationType, type ActivityOptions, proxyActivities } from '@temporalio/workflow';
 import { workflowDisplay } from '../flow/describe.ts';
@@ -137,9 +137,8 @@ export const runStep = (
     taskQueue: options === short && !readsCatalogues.includes(step) ? io : copy,
     // Do not wait for cancellation; the fence prevents any late effect.
     cancellationType: ActivityCancellationType.TRY_CANCEL,
-    summary: markdownText(
+    summary: timelineLabel(
       `${record.no} ${labelOrId(workflowDisplay().locale, 'migrationStep', step)} ${table}`,
-      120,
     ),
     priority: { priorityKey: cutOver ? 2 : 4, fairnessKey: record.tenant.slice(0, 64) },
   });

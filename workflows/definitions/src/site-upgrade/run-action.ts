@@ -1,6 +1,6 @@
 /** Calls each action's activity with its timeouts and retry policy. */
 
-import { markdownText } from '@perennial/domain/text/rules';
+import { timelineLabel } from '@perennial/domain/text/rules';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import { isRollingBack, type SiteUpgrade, writtenSince } from '@perennial/domain/upgrade/site/rules';
 import { checkTimeoutMs } from '@perennial/domain/upgrade/site/terms/rules';
@@ -67,7 +67,7 @@ const activitiesFor = (
     retry: { initialInterval: '1s', maximumInterval: '30s' },
     // Do not wait for cancellation. The site's journal keeps a late order from taking effect.
     cancellationType: ActivityCancellationType.TRY_CANCEL,
-    summary: markdownText(`${upgrade} ${site} ${actionName(name, workflowDisplay())}`, 120),
+    summary: timelineLabel(`${upgrade} ${site} ${actionName(name, workflowDisplay())}`),
     priority: { priorityKey: 2, fairnessKey: tenant.slice(0, 64) },
   };
   const of: Bounded = {

@@ -1,7 +1,7 @@
 /** Labels of an upgrade's rows in the timeline of Temporal UI. */
 
 import { type Display, waveName } from '@perennial/domain/flow/display/rules';
-import { summaryLine } from '@perennial/domain/text/rules';
+import { timelineLabel } from '@perennial/domain/text/rules';
 import { siteLabel } from '@perennial/domain/upgrade/site/rules';
 import { detailsWriter } from '../flow/details.ts';
 import { siteCountsText } from '../wave/details.ts';
@@ -16,7 +16,7 @@ export const progressLabel = (state: WorkflowState, display: Display): string =>
   if (outcome) return w.name('runState', outcome);
   const wave = phase === 'rollout' ? waves.findLast(hasBegun) : undefined;
   const offline = Object.values(state.offlineSites ?? {}).flat();
-  return summaryLine(
+  return timelineLabel(
     wave ? `${waveName(wave.number, display)} ${wave.name}` : w.name('upgradePhase', phase),
     w.list(offline.map(siteLabel).map((site) => t(`${site} 停机中`, `${site} is offline`))),
     w.list(
