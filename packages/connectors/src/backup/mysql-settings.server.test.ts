@@ -110,6 +110,44 @@ for (const { name, start, isMissing, setsDump } of servers)
       );
     });
 
+    test('a prepared transaction stops the pre-flight', async () => {
+      const site = await aSite();
+      const holder = await createConnection({ uri: server.url(), multipleStatements: true });
+      await holder.query(
+        "XA START 'mes-7'; INSERT INTO erp.wide () VALUES (); XA END 'mes-7'; XA PREPARE 'mes-7'",
+      );
+      await holder.end();
+      await sql('GRANT PROCESS ON *.* TO erp');
+      onTestFinished(() => sql("XA ROLLBACK 'mes-7'; REVOKE PROCESS ON *.* FROM erp"));
+      await expect(site.must(prerequisites)).rejects.toThrow(
+        /prepared XA transactions would block a restore: (mes-7|#)/,
+      );
+    });
+
+    test.runIf(name === 'MySQL 9.6')(
+      'a definer with SYSTEM_USER stops the pre-flight until that is granted',
+      async () => {
+        const site = await aSite();
+        await sql(`CREATE USER dba; GRANT SYSTEM_USER ON *.* TO dba; GRANT SUPER, SET_ANY_DEFINER ON *.* TO erp;
+        CREATE DEFINER = dba TRIGGER named BEFORE INSERT ON customer FOR EACH ROW SET NEW.name = trim(NEW.name)`);
+        onTestFinished(() => sql('REVOKE SUPER, SET_ANY_DEFINER, SYSTEM_USER ON *.* FROM erp'));
+        await expect(site.must(prerequisites)).rejects.toThrow('GRANT SYSTEM_USER');
+        await sql('GRANT SYSTEM_USER ON *.* TO erp');
+        await site.must(prerequisites);
+      },
+    );
+
+    test('ssl-mode means what it does to MySQL', async () => {
+      const site = await aSite();
+      const using = (mode) => site.must(prerequisites, { DATABASE_URL: `${url()}?ssl-mode=${mode}` });
+      const [{ Value: key }] = await sql("SHOW VARIABLES LIKE 'ssl_key'");
+      // The server has a self-signed certificate, or none.
+      if (key) await using('required');
+      else await expect(using('required')).rejects.toThrow(/TLS|SSL/);
+      await expect(using('VERIFY_IDENTITY')).rejects.toThrow(/TLS|SSL/);
+      await using('disabled');
+    });
+
     test('a session that does not take its settings stops the step', async () => {
       const site = await aSite();
       const ignoring = backup.run.replace("time_zone = '+00:00', autocommit = 1", 'autocommit = 0');

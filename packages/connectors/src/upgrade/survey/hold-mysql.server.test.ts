@@ -217,4 +217,31 @@ for (const [name, isMissing, start, kill] of [
       await withoutDatabase.query('SELECT * FROM erp.lot');
       expect(site.blockers(allowed)).toEqual(['ended reader']);
     });
+
+    const backupLock =
+      start === startMysql ? 'LOCK INSTANCE FOR BACKUP' : 'BACKUP STAGE START; BACKUP STAGE BLOCK_DDL';
+    test.each([
+      ['FLUSH TABLES WITH READ LOCK', /whole server/],
+      ...(name.includes('lower') ? [] : [[backupLock, /whole server/]]),
+      ['USE legacy; BEGIN; SELECT * FROM erp.lot', /Sessions: \d+\s+\w+@/],
+    ])('no idle session is ended for %s', async (statements, message) => {
+      const idle = await connect('reader');
+      const holder = await createConnection({ uri: server.url(), multipleStatements: true });
+      onTestFinished(() => holder.destroy());
+      await holder.query(statements);
+      expect(() => siteOf().blockers({ PERENNIAL_END_SESSIONS: '1' })).toThrow(message);
+      expect((await idle.query('SELECT 1 AS alive'))[0]).toEqual([{ alive: 1 }]);
+    });
+
+    test('a prepared transaction is named, and left for its owner', async () => {
+      const holder = await createConnection({ uri: server.url(), multipleStatements: true });
+      await holder.query(
+        "XA START 'mes-7'; INSERT INTO erp.lot VALUES (7); XA END 'mes-7'; XA PREPARE 'mes-7'",
+      );
+      await holder.end();
+      onTestFinished(() => sql("XA ROLLBACK 'mes-7'"));
+      expect(() => siteOf().blockers({ PERENNIAL_END_SESSIONS: '1' })).toThrow(
+        /XA transactions are prepared: (mes-7|#\d+)/,
+      );
+    });
   });

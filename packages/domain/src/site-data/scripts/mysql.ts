@@ -1,5 +1,6 @@
 /** MySQL cannot rename a database, so it is dropped and loaded again, after its dump and the privileges were checked. */
 import { bash, compact, type EngineScripts } from './bash.ts';
+import { preparedTransactions } from './hold-sessions.ts';
 import { plainRows, selectRows, writeRows } from './mysql-rows.ts';
 import { requireExactDump, session, unsetSession, warnOfOlderCopies } from './mysql-session.ts';
 import { compareWithSource } from './mysql-source.ts';
@@ -22,15 +23,31 @@ url_part() {
     host=*) login+=("--host=$2" --protocol=tcp) ;;
     socket=* | socketPath=*) login+=("--socket=$2" --host=localhost --protocol=socket) ;;
     user=* | port=* | ssl-ca=* | ssl-cert=* | ssl-key=*) login+=("--$1=$2") ;;
-    ssl=false | sslmode=disable | ssl-mode=DISABLED) ;;
-    ssl=* | sslmode=* | ssl-mode=*)
-      if [[ $("$client" --version) = *MariaDB* ]]; then login+=(--ssl-verify-server-cert); else login+=(--ssl-mode=VERIFY_IDENTITY); fi ;;
+    ssl=false | sslmode=disable) tls=DISABLED ;;
+    ssl=* | sslmode=*) tls=VERIFY_IDENTITY ;;
+    ssl-mode=*) tls=\${2^^} ;;
   esac
+}
+# MariaDB's client cannot verify a certificate without its name. Since 11.4 it warns unless the choice is stated.
+tls_options() {
+  case $(maker "$client" --version)/$tls in
+    MySQL/) ;;
+    MySQL/*) login+=("--ssl-mode=$tls") ;;
+    */) login+=(--skip-ssl-verify-server-cert) ;;
+    */DISABLED) login+=(--skip-ssl-verify-server-cert --skip-ssl) ;;
+    */REQUIRED) login+=(--ssl --skip-ssl-verify-server-cert) ;;
+    *) login+=(--ssl-verify-server-cert) ;;
+  esac
+}
+# Without verification, MariaDB's client falls back to plain text.
+require_tls() {
+  [[ $tls != REQUIRED || $(sql -e "SHOW STATUS LIKE 'Ssl_cipher'" 2>/dev/null) != Ssl_cipher$'\t' ]] ||
+    fail 'The URL has ssl-mode=REQUIRED, but the server offers no TLS.'
 }
 db_login() {
   db=\${MYSQL_DATABASE:-}
-  login=()
-  if [ -n "$url" ]; then login=(--no-defaults); read_url; fi
+  login=() tls=
+  if [ -n "$url" ]; then login=(--no-defaults); read_url; tls_options; fi
   login+=(--default-character-set=utf8mb4 --max-allowed-packet=1G)
   bare_login=("\${login[@]}")
   login+=("--init-command=$(session utf8mb4)")
@@ -47,6 +64,7 @@ db_connect() {
   other=$(made_by MySQL mysql)
   if [[ $other && $client != mysql && $(maker sql -e 'SELECT VERSION()') = MySQL ]]; then client=$other; db_login; fi
   require_session
+  require_tls
 }
 # Prints the account's privileges on a database, between commas.
 privileges() {
@@ -104,15 +122,19 @@ dump() {
 const exists = bash`
 db_exists() { [[ $(sql -D "$db" -e 'DO 1' 2>&1) != *'ERROR 1049'* ]]; }`;
 
-/** Reads the rows of the query `definers`. */
+/** Reads the rows of the query `definers`. Altering an event that does not exist tests the right to name a definer. */
 const requireDefiners = bash`
 require_definers() {
   local held account restricted definer logged
   held=$(privileges '')
-  [[ $held != *', ALL PRIVILEGES,'* && $held != *', SUPER,'* ]] || return 0
+  [[ $held != *', ALL PRIVILEGES,'* ]] || return 0
   account=$(sql -e 'SELECT CURRENT_USER()')
   restricted=$(sql -e 'SELECT @@log_bin AND NOT @@log_bin_trust_function_creators')
   while IFS=$'\t' read -r definer logged; do
+    [[ -z $definer || $(sql -e "ALTER DEFINER = $(identifier "\${definer%@*}")@$(identifier "\${definer##*@}")
+      EVENT $(identifier "$db").perennial_no_such_event DISABLE" 2>&1 </dev/null) != *SYSTEM_USER* ]] ||
+      fail "$account cannot restore objects whose definer is $definer. Run: GRANT SYSTEM_USER ON *.* TO <account>"
+    [[ $held != *', SUPER,'* ]] || continue
     [[ -z $definer || $definer = "$account" || $held =~ SET.USER|SET_ANY_DEFINER ]] ||
       fail "$account cannot restore objects whose definer is $definer. Set BACKUP_DATABASE_URL to an account that can."
     [ "$restricted$logged" != 11 ] || fail "$account cannot restore triggers and functions. Set log_bin_trust_function_creators = 1."
@@ -252,7 +274,7 @@ create_broken_views() {
   done <"$1/views.txt"
 }
 replace_tables() {
-  db_create "$1" "$db"
+  db_create "$1" "$db" || fail "Database $db may be partly dropped. The snapshot is intact: fix the cause and retry."
   feed <"$1/routines.sql"
   [ ! -e "$1/views.txt" ] || create_broken_views "$1"
   tables_of "$1" | feed
@@ -267,7 +289,16 @@ db_replace() {
   rm -f "$home"/counters-*
 }`;
 
+/** A transaction that stays prepared for two seconds has lost its coordinator, and only a person can decide it. */
 const prerequisites = bash`
+require_no_prepared() {
+  local found
+  found=$(prepared)
+  [ -n "$found" ] || return 0
+  sleep 2
+  found=$(prepared | { grep -xF -- "$found" || true; } | paste -sd,)
+  [ -z "$found" ] || problem "These prepared XA transactions would block a restore: $found. Have their owner commit or roll them back."
+}
 db_prerequisites() {
   local server found
   need "$client" "$dumper"
@@ -285,6 +316,7 @@ db_prerequisites() {
   find_broken_views
   found=$(sql -D "$db" -e "$needed")
   [ "$kind" = safety-copy ] || require_definers <<<"$found"
+  [ "$db" != "\${databases[0]}" ] || [ "$kind" = safety-copy ] || require_no_prepared
   [[ $(sql -e 'SELECT @@read_only') =~ ^(0|OFF)$ ]] || problem 'The server is read-only. Connect to the primary.'
   db_kb+=$(sql -D "$db" -e 'SELECT coalesce(sum(data_length), 0) DIV 1024 FROM information_schema.tables WHERE table_schema = DATABASE()')
 }`;
@@ -306,6 +338,7 @@ export const mysql: EngineScripts = {
     unsetSession,
     requireExactDump,
     warnOfOlderCopies,
+    preparedTransactions,
     prerequisites,
   ].join('\n'),
 };
