@@ -57,6 +57,8 @@ test.skipIf(!systemPostgres)(
     await postpone('+7d');
     expect(await cli('upgrade', 'show', no)).toContain('b-later: postponed to');
     await sh('a-fails', 'rm hold');
+    await eventually(() => get()).toMatchObject({ blockers: [{ finding: 'pilot' }] });
+    await cli('upgrade', 'accept', no, '--finding', 'pilot', '--reason', 'only this site is broken');
     await reaches('m-stg', { state: 'done' });
     expect(await sh('m-stg', 'cat VERSION ../b-later/VERSION ../c-plain/VERSION')).toBe(
       '2.0.0\n1.0.0\n2.0.0',

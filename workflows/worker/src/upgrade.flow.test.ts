@@ -113,7 +113,7 @@ test('a site that fails is turned back and stops its wave; taken up again it let
   expect(u.run()).toMatchObject({ state: 'blocked', waves: [{ state: 'stopped' }] });
   expect(u.site('a')).toMatchObject({ outcome: 'rolled-back', rollback: { verdict: 'passed' } });
   broken = false;
-  await u.say('retry', { note: 'the column is there now' });
+  await u.say('accept', { finding: 'wave.1', reason: 'the column is there now' });
   expect(await u.handle.result()).toEqual({ no: u.no, outcome: 'closed' });
   expect(u.run()?.sites).toMatchObject({ 'done': 1, 'rolled-back': 1 });
 });

@@ -13,7 +13,7 @@ import { gateOf, requestApproval } from '../flow/gates.ts';
 import { block, type Draft, hasBegun, send, sendAll } from './draft.ts';
 import { beginRehearsal } from './rehearsal.ts';
 import type { StepName, WorkflowState } from './state.ts';
-import { beginWave, isFinished, rollBackNext, waveBlockerStep } from './waves.ts';
+import { beginWave, isFinished, rollBackNext, waveBlocker } from './waves.ts';
 
 /** Each phase's automatic steps, in order. */
 const stepsOf: Record<UpgradePhase, StepName[]> = {
@@ -64,8 +64,7 @@ export const enterPhase = (draft: Draft, phase: UpgradePhase): void => {
   // A wave stopped under the previous plan still needs a person's decision.
   if (phase === 'rollout')
     for (const { number, state: of, stopReason = '' } of record.waves)
-      if (of === 'stopped')
-        block(draft, { step: waveBlockerStep(number), reason: stopReason, waivable: false });
+      if (of === 'stopped') block(draft, waveBlocker(state, number, { reason: stopReason }));
 };
 
 const isPhaseComplete = ({ state, now }: Draft): boolean => {
@@ -112,11 +111,7 @@ const advanceRollback = (draft: Draft): boolean => {
     return true;
   }
   delete record.rollback;
-  block(draft, {
-    step: waveBlockerStep(wave),
-    ...toField('reason', msg('upgrade.waveRolledBack')),
-    waivable: false,
-  });
+  block(draft, waveBlocker(state, wave, toField('reason', msg('upgrade.waveRolledBack'))));
   return true;
 };
 

@@ -1,6 +1,7 @@
 /** Applies validated commands. */
 
 import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
+import { isAboutSites, waveBlockerStep } from '@perennial/domain/upgrade/run/blockers/rules';
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
 import type { UpgradeGate } from '@perennial/domain/upgrade/run/phases/rules';
 import type { UpgradeEvent } from '@perennial/domain/upgrade/run/rules';
@@ -14,6 +15,7 @@ import { type Draft, hasBegun, send, sendAll } from './draft.ts';
 import { beginRehearsal } from './rehearsal.ts';
 import { beforeRollout } from './results.ts';
 import { excludePause } from './wave-clock.ts';
+import { continueWave } from './waves.ts';
 
 type EventMeta = Pick<UpgradeEvent, 'at' | 'actor' | 'requestId'>;
 type Of<N extends UpgradeCommand['name']> = Extract<UpgradeCommand, { name: N }>;
@@ -40,22 +42,23 @@ const requestAbort = (draft: Draft, about: EventMeta, reason: string): void => {
   else sendAll(draft, { name: 'abort', reason, by: about.actor });
 };
 
-/** Resumes stopped waves despite their failures, and restarts a rehearsal, step or approval. */
+/** Stopped waves wait until an edited plan reaches the rollout. */
+const continueUnblockedWaves = (draft: Draft): void => {
+  const { phase, waves, blockers } = draft.state.record;
+  if (beforeRollout.includes(phase)) return;
+  for (const wave of waves.filter(({ state }) => state === 'stopped'))
+    if (!blockers.some(({ step }) => step === waveBlockerStep(wave.number))) continueWave(draft, wave);
+};
+
+/** Restarts a rehearsal, step or approval, and continues interrupted waves. Failed sites get commands of their own. */
 const retry = (draft: Draft, about: EventMeta, note: string | undefined): void => {
   const { state, emit } = draft;
   const { record } = state;
-  const steps = record.blockers.map((b) => b.step);
-  record.blockers = [];
+  const kept = state.isUngated ? [] : record.blockers.filter(isAboutSites);
+  const steps = record.blockers.filter((one) => !kept.includes(one)).map(({ step }) => step);
+  record.blockers = kept;
   state.epoch += 1;
-  // Stopped waves wait until an edited plan reaches the rollout.
-  const stopped = beforeRollout.includes(record.phase)
-    ? []
-    : record.waves.filter((one) => one.state === 'stopped');
-  for (const wave of stopped) {
-    wave.state = 'running';
-    delete wave.stopReason;
-    send(draft, wave.number, { name: 'go-on' });
-  }
+  continueUnblockedWaves(draft);
   if (record.phase === 'rehearsal' && state.rehearsal !== 'running' && !state.scratchCopy)
     beginRehearsal(draft);
   else if (
@@ -74,6 +77,7 @@ const accept = (draft: Draft, about: EventMeta, { body }: Of<'accept'>): void =>
   const evidence = record.blockers.find((b) => b.finding === finding)?.reason ?? '';
   record.blockers = record.blockers.filter((b) => b.finding !== finding);
   state.accepted.push(finding);
+  if (isAboutSites({ finding })) continueUnblockedWaves(draft);
   // Re-runs the step with the finding accepted.
   state.epoch += 1;
   emit({ ...about, kind: 'accepted', reason, data: { finding, evidence } });

@@ -3,6 +3,7 @@
 import type { Display } from '@perennial/domain/flow/display/rules';
 import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import type { PhaseClock } from '@perennial/domain/flow/rules';
+import { waveBlockerStep } from '@perennial/domain/upgrade/run/blockers/rules';
 import { shownWaveState } from '@perennial/domain/upgrade/run/pending/rules';
 import { upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
 import type { PostponedSite, UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
@@ -13,7 +14,6 @@ import { blockedRows, offlineAmong, offlineRows, taskRows } from '../site-upgrad
 import { siteCountsText } from '../wave/details.ts';
 import { blockedSitesOf, shownState } from './draft.ts';
 import type { WorkflowState } from './state.ts';
-import { waveBlockerStep } from './waves.ts';
 
 const waves = (
   { t, time, name: nameOf, list, labelled, sentences }: DetailsWriter,

@@ -126,7 +126,7 @@ test('a wave stops at its threshold until it is resumed or the site is retried',
   expect(fleet.record()).toMatchObject({ state: 'blocked', blockers: [{ step: 'wave 2' }] });
   expect(fleet.record().waves[1]).toMatchObject({ state: 'stopped', sites: { 'rolled-back': 1 } });
   expect(fleet.siteOf('site-4')?.state ?? 'planned').not.toBe('done');
-  expect(fleet.say('retry', { note: 'known, mended next week' })).toBeUndefined();
+  expect(fleet.say('accept', { finding: 'wave.2', reason: 'known, fixed next week' })).toBeUndefined();
   fleet.go();
   expect(fleet.record()).toMatchObject({ outcome: 'closed', sites: { 'done': 11, 'rolled-back': 1 } });
 });
@@ -147,7 +147,7 @@ test('a stopped wave holds a site with a later window, even if all its sites may
   expect(fleet.did.filter(({ site }) => site === 'later')).toEqual([]);
   expect([fleet.siteOf('first').state, fleet.siteOf('second').state]).toEqual(['done', 'rolled-back']);
 
-  fleet.say('retry', {});
+  fleet.say('accept', { finding: 'wave.1', reason: 'only this site is affected' });
   fleet.go();
   expect(fleet.record()).toMatchObject({ outcome: 'closed', sites: { 'done': 2, 'rolled-back': 1 } });
 });
@@ -231,7 +231,7 @@ test('after one wave is rolled back, the upgrade waits for a decision', () => {
   fleet.go();
   expect(fleet.record()).toMatchObject({ state: 'blocked', blockers: [{ step: 'wave 1' }] });
   expect(fleet.record().waves[0]).toMatchObject({ state: 'rolled-back', sites: { 'rolled-back': 1 } });
-  fleet.say('retry', {});
+  fleet.say('accept', { finding: 'pilot', reason: 'only this customer has that label' });
   fleet.go();
   expect(fleet.record()).toMatchObject({ outcome: 'closed', sites: { 'done': 11, 'rolled-back': 1 } });
 });

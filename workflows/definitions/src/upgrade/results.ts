@@ -2,6 +2,7 @@
 
 import { systemActor } from '@perennial/domain/scope/rules';
 import { rehearsalGates } from '@perennial/domain/upgrade/rehearsal/rules';
+import { waveBlockerStep } from '@perennial/domain/upgrade/run/blockers/rules';
 import type { UpgradeGate, UpgradePhase } from '@perennial/domain/upgrade/run/phases/rules';
 import { noSites, type StagingState, type WaveRun } from '@perennial/domain/upgrade/run/rules';
 import { asReason, msg, type Text, toField } from '@perennial/messages/plain';
@@ -94,7 +95,8 @@ export const handleSiteReport = (draft: Draft, { status, blocked, task }: SiteSt
 
 export const handleLostChild = (draft: Draft, wave: number, reason: Text): void => {
   const { state } = draft;
-  if (wave !== 0) block(draft, { step: `wave ${wave}`, ...toField('reason', reason), waivable: false });
+  if (wave !== 0)
+    block(draft, { step: waveBlockerStep(wave), ...toField('reason', reason), waivable: false });
   else if (state.record.staging === 'following') setStaging(draft, 'ended');
   else if (state.rehearsal === 'running') {
     state.rehearsal = 'ended';

@@ -91,6 +91,8 @@ test('beside a postponed pilot, the first screen shows the other wave’s deadli
   fleet.go(() => fleet.record().phase === 'notice');
   fleet.enter('a', 1);
   fleet.sayTo('a', 'postpone', { startsAt: nextWeek });
+  fleet.go(() => fleet.record().state === 'blocked');
+  fleet.say('accept', { finding: 'pilot', reason: 'the fix is urgent' });
   fleet.go();
   const { dueAt } = dueOf(fleet.record().waves[1].clock);
   expect(dueAt).toBeLessThan(nextWeek);
@@ -123,6 +125,9 @@ test.each([
   ['its own upgrade failed', (_, { rehearsed }) => Boolean(rehearsed), { rollback: { cause: 'gate' } }],
 ])('the staging site after %s', (_, fails, expected) => {
   const fleet = announced({ fails });
+  fleet.go();
+  if (fleet.record().state === 'blocked')
+    fleet.say('accept', { finding: 'pilot', reason: 'try the last site' });
   fleet.go();
   expect(fleet.record().outcome).toBe('closed');
   expect(fleet.siteOf('staging')).toMatchObject(expected);

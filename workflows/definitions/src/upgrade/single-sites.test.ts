@@ -27,7 +27,7 @@ test('a canary that is rolled back while it soaks stops the upgrade, until someb
     blockers: [{ step: 'wave 1', reason: 'a: prices are wrong' }],
     waves: [{ state: 'stopped', sites: { 'done': 0, 'rolled-back': 1 } }, { state: 'planned' }],
   });
-  fleet.say('retry', { note: 'only this customer has such prices' });
+  fleet.say('accept', { finding: 'pilot', reason: 'only this customer has such prices' });
   fleet.go();
   // The next wave waits for the remaining soak time.
   expect(fleet.record().waves[1]?.startedAt).toBe(soakUntil);
@@ -52,7 +52,6 @@ test('a site retried after a wave rollback stays on the new version', () => {
   fleet.go();
   expect(fleet.record().waves.map(({ state }) => state)).toEqual(['rolled-back', 'planned']);
   fleet.sayTo('a', 'retry', {});
-  fleet.say('retry', {});
   fleet.go();
   expect(fleet.siteOf('a')).toMatchObject({ outcome: 'done' });
   expect(fleet.record()).toMatchObject({ outcome: 'closed', sites: { done: 4 } });

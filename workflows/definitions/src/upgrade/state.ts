@@ -63,6 +63,8 @@ export type WorkflowState = {
   postponedTo?: number;
   /** By site: postponements from before its wave began. */
   slots?: Record<string, SlotReport>;
+  /** Set while a history is replayed in which later waves did not wait for a pilot. */
+  isUngated?: true;
   signers?: Signers;
   asking: string[];
   tell: OutgoingSignal[];

@@ -1,21 +1,56 @@
 /** Starts waves in order, handles their reports and rolls them back. */
 
+import type { Blocker } from '@perennial/domain/flow/rules';
+import { pilotFinding, waveBlockerStep, waveFinding } from '@perennial/domain/upgrade/run/blockers/rules';
 import { addCounts, noSites, type UpgradeRecord, type WaveRun } from '@perennial/domain/upgrade/run/rules';
+import type { Coded } from '@perennial/messages/plain';
 import { english, msg, toField } from '@perennial/messages/plain';
 import type { WaveStatusReport } from '../wave/contract.ts';
 import { block, type Draft, hasBegun, noteBlockedSites, send } from './draft.ts';
+import type { WorkflowState } from './state.ts';
 import { notePostponed } from './wave-clock.ts';
 
 export const isFinished = ({ state }: WaveRun): boolean => state === 'done' || state === 'rolled-back';
 
-export const waveBlockerStep = (wave: number): string => `wave ${wave}`;
+const lacksPilot = ({ record, accepted, isUngated }: WorkflowState): boolean =>
+  !isUngated &&
+  record.sites.done === 0 &&
+  !accepted.includes(pilotFinding) &&
+  record.waves.some(hasBegun) &&
+  record.waves.some((wave) => wave.state === 'planned');
 
-/** Starts the next wave after the previous one's soak, unless paused, blocked or rolling back. */
-export const beginWave = ({ state: { record }, now, emit }: Draft): void => {
+/** A retry continues a wave whose workflow was lost. Any other continues only with its failed sites, or by an `accept`. */
+export const waveBlocker = (
+  state: WorkflowState,
+  wave: number,
+  reason: Coded<'reason'>,
+): Omit<Blocker, 'since'> => {
+  const step = waveBlockerStep(wave);
+  if (reason.reason === english('upgrade.waveLost')) return { step, ...reason, waivable: false };
+  return { step, finding: lacksPilot(state) ? pilotFinding : waveFinding(wave), ...reason, waivable: true };
+};
+
+export const continueWave = (draft: Draft, wave: WaveRun): void => {
+  wave.state = 'running';
+  delete wave.stopReason;
+  send(draft, wave.number, { name: 'go-on' });
+};
+
+/** Starts the next wave after the previous one's soak, unless paused, blocked or rolling back. Only this lets a release reach a later wave. */
+export const beginWave = (draft: Draft): void => {
+  const { state, now, emit } = draft;
+  const { record } = state;
   const next = record.waves.find((wave) => !isFinished(wave));
+  if (next?.state !== 'planned' || !lacksPilot(state))
+    record.blockers = record.blockers.filter(({ step }) => step !== pilotFinding);
   const isHeld = record.pausedAt !== undefined || record.blockers.length > 0 || record.rollback !== undefined;
   if (next?.state !== 'planned' || isHeld || record.phase !== 'rollout') return;
   if (now < (record.noticeUntil ?? 0)) return;
+  if (lacksPilot(state)) {
+    const reason = toField('reason', msg('upgrade.noPilotYet'));
+    block(draft, { step: pilotFinding, finding: pilotFinding, ...reason, waivable: true });
+    return;
+  }
   Object.assign(next, { state: 'running', startedAt: now });
   emit({ kind: 'wave-begun', data: { wave: next.number, name: next.name, sites: next.sites.total } });
 };
@@ -33,14 +68,14 @@ const stop = (draft: Draft, wave: WaveRun, reason: string): void => {
   const { abort, rollback } = draft.state.record;
   Object.assign(wave, { state: 'stopped', stopReason: reason });
   draft.emit({ kind: 'wave-stopped', reason, data: { wave: wave.number, ...wave.sites } });
-  if (!abort && !rollback) block(draft, { step: waveBlockerStep(wave.number), reason, waivable: false });
+  if (!abort && !rollback) block(draft, waveBlocker(draft.state, wave.number, { reason }));
 };
 
 /** Reopens a wave when one of its sites is retried or rolled back. */
-const reopen = ({ state: { record } }: Draft, wave: WaveRun): void => {
+const reopen = ({ state: { record, isUngated } }: Draft, wave: WaveRun): void => {
   // Work after the wave's end is timed only per site.
   if (wave.state !== 'running' && wave.state !== 'stopped') delete wave.clock;
-  if (wave.state === 'stopped')
+  if (wave.state === 'stopped' || (wave.state === 'rolled-back' && !isUngated))
     record.blockers = record.blockers.filter((b) => b.step !== waveBlockerStep(wave.number));
   wave.state = 'running';
   delete wave.stopReason;
@@ -66,8 +101,8 @@ export const handleWaveReport = (draft: Draft, report: WaveStatusReport): void =
   const { record } = state;
   const wave = record.waves.find(({ number }) => number === report.number);
   if (!wave) return;
-  // Another upgraded site restarts the soak, unless it was postponed.
-  if (report.sites.done > wave.sites.done && !wave.postponed) delete wave.soakUntil;
+  // Another upgraded site restarts the soak, unless it was postponed and later waves do not wait for it.
+  if (report.sites.done > wave.sites.done && (!wave.postponed || lacksPilot(state))) delete wave.soakUntil;
   wave.sites = report.sites;
   record.sites = record.waves.reduce((sum, { sites }) => addCounts(sum, sites), noSites);
   state.reflush = true;

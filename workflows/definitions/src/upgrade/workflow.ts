@@ -43,6 +43,7 @@ import { searchAttributes } from './attributes.ts';
 import { recordQuery, reflushSignal, type UpgradeInput, type UpgradeResult } from './contract.ts';
 import { nextDeadline } from './deadlines.ts';
 import { currentDetails } from './details.ts';
+import { withPilotGate } from './patches.ts';
 import { startWork, storeActivities } from './start-work.ts';
 import type { ReducerEvent, WorkflowState } from './state.ts';
 
@@ -62,7 +63,7 @@ const run = async (input: UpgradeInput, rootScope: CancellationScope): Promise<U
 
   // The loop holds the state, and passes each dispatched event to the reducer.
   const { state, dispatch, wake, runLoop } = eventLoop<WorkflowState, ReducerEvent>(initial, {
-    apply,
+    apply: (before, event, now) => apply(withPilotGate(before), event, now),
     nextDeadline,
     details: (current, now) => withStaticDetails(currentDetails(current, now)),
     attributes: searchAttributes,

@@ -5,6 +5,7 @@ import { formatTime, joined, labelled, lines } from '@perennial/cli-kit/output/f
 import { awaitingApproval } from '@perennial/cli-kit/output/live';
 import type { HeldRollback, SiteBlocker, SiteProgress, SiteUpgrade, Upgrade } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
+import { isAboutSites, pilotFinding } from '@perennial/domain/upgrade/run/blockers/rules';
 import { siteLabel } from '@perennial/domain/upgrade/site/rules';
 import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import { manualStepMessages } from '@perennial/messages/manual-step';
@@ -116,12 +117,15 @@ export const upgradeBlockersText = ({ no, state, approvals, blockers }: Upgrade)
     ),
     ...blockers.flatMap((one) => [
       problem(blockerLine(one)),
-      ...(one.step.startsWith('wave ')
+      ...(isAboutSites(one)
         ? [
             remedy(`show ${no} --sites`),
-            remedy(`retry ${no} --site SITE`, t('upgrade.remedy.retrySite')),
+            remedy(`retry ${no}`, t('upgrade.remedy.retrySite')),
             remedy(`postpone ${no} --site SITE --until DATE`, t('upgrade.remedy.retryLater')),
-            remedy(`retry ${no}`, t('upgrade.remedy.continue')),
+            remedy(
+              `accept ${no} --finding ${one.finding}`,
+              t(`upgrade.remedy.${one.finding === pilotFinding ? 'withoutPilot' : 'continue'}`),
+            ),
           ]
         : [
             retry(no),

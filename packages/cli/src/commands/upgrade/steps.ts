@@ -2,13 +2,11 @@
 
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { type BodyOf, request } from '@perennial/cli-kit/http/api';
-import { t } from '@perennial/cli-kit/language';
 import { causedBy, integer, time } from '@perennial/cli-kit/options/common';
 import { instant } from '@perennial/cli-kit/options/parse';
 import { withRequiredReason } from '@perennial/cli-kit/options/reason';
 import type { SiteUpgrade, Upgrade } from '@perennial/client/client';
 import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
-import { leavesNoPilot } from '@perennial/domain/upgrade/run/pending/rules';
 import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
 import { siteSheet, upgradeSheet } from './render.ts';
 
@@ -84,21 +82,7 @@ export const addUpgradeSteps: AddCommands = (upgrade, cli) => {
     .requiredOption('--until <date>')
     .action(async (no, { site, until: typed, ...options }) => {
       const until = typed.startsWith('+') ? instant(typed, cli.now()) : typed.replace(' ', 'T');
-      const reply = await request<SiteUpgrade>(
-        cli,
-        'intake',
-        'POST',
-        '/v1/upgrades/{no}/sites/{site}/postpone',
-        {
-          no,
-          site,
-          body: { ...options, until },
-        },
-      );
-      await cli.print(reply, siteSheet);
-      if (!reply.body.postponedTo) return;
-      const { body: run } = await cli.intake.get('/v1/upgrades/{no}', { no });
-      if (leavesNoPilot(run, reply.body)) cli.note(t('upgrade.noPilot', { no }));
+      await ofSite('postpone', no, site, { ...options, until });
     });
 
   reasoned('extend-window')

@@ -105,21 +105,6 @@ test.each([
   expect(bodyOf()).toEqual(body);
 });
 
-test('postponing the only pilot says that later waves go ahead', async () => {
-  const site = {
-    site: 'acme',
-    wave: 1,
-    state: 'waiting',
-    steps: [],
-    blockers: [],
-    postponedTo: '2026-01-12T20:00:00+08:00',
-  };
-  const waves = [1, 2].map((number) => ({ number, state: 'planned', sites: { open: 1, done: 0 } }));
-  api.reply({ body: site }, { body: { state: 'running', waves } });
-  const { code, err } = await perennial('postpone', 'U-1', '--site', 'acme', '--until', '2026-01-12');
-  expect([code, err]).toEqual([0, expect.stringMatching(/without a pilot.*upgrade pause U-1/)]);
-});
-
 test('show says what is waited for, also at its sites, and by which command it goes on', async () => {
   const stuck = { step: 'verify', finding: 'stock', reason: 'no database', waivable: true };
   const full = { step: 'pre-flight', reason: 'no space left', waivable: false };
@@ -127,7 +112,7 @@ test('show says what is waited for, also at its sites, and by which command it g
     { site: 'acme', stage: 'verify', blockers: [stuck] },
     { site: 'bohai', stage: 'pre-flight', blockers: [full] },
   ];
-  const stopped = { step: 'wave 1', reason: 'acme: lots differ', waivable: false };
+  const stopped = { step: 'wave 1', finding: 'pilot', reason: 'acme: lots differ', waivable: true };
   api.reply({ body: { ...run, blockers: [stopped] } }, { body: { atWork } });
   const { out } = await perennial('show', 'U-1001');
   expect(sent()).toEqual(['GET /v1/upgrades/U-1001', 'GET /v1/upgrades/U-1001/progress']);
@@ -137,9 +122,9 @@ test('show says what is waited for, also at its sites, and by which command it g
   expect(commands).toEqual([
     'approve U-1001',
     'show U-1001 --sites',
-    'retry U-1001 --site SITE',
-    'postpone U-1001 --site SITE --until DATE',
     'retry U-1001',
+    'postpone U-1001 --site SITE --until DATE',
+    'accept U-1001 --finding pilot',
     'retry U-1001 --site acme',
     "accept U-1001 --site acme --finding 'stock'",
     'rollback U-1001 --site acme',

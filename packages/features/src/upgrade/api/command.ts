@@ -11,6 +11,7 @@ import { findUpgrade, ruleError, tag } from './find.ts';
 import { envelopeOf, giveUpgrade } from './give.ts';
 import { refuseNewerIn } from './newest.ts';
 import { upgradeSchema } from './responses.ts';
+import { retryUpgrade } from './retry-sites.ts';
 import { takeBack } from './take-back.ts';
 import { upgradeView } from './view.ts';
 
@@ -19,8 +20,9 @@ const summaries: Record<PostedUpgradeCommand, string> = {
   'pause': 'Pause an upgrade. Sites that are offline continue until they are back in service',
   'resume': 'Resume a paused upgrade',
   'abort': 'Abort an upgrade: skip pending sites, roll back running ones and keep finished ones',
-  'retry': 'Retry blocked steps. A stopped wave continues despite its failed sites',
-  'accept': 'Accept a finding as a risk',
+  'retry': 'Retry blocked steps, and the failed sites that have stopped a wave',
+  'accept':
+    'Accept a finding as a risk. `pilot` goes on without a passed pilot, and `wave.N` without that wave’s failed sites',
   'rollback': 'Roll back one wave, or all started waves in reverse order, even after the upgrade has ended',
 };
 
@@ -59,6 +61,7 @@ const commandRoute =
         const { actor, requestId } = scope;
         const after = await keyed(store, scope, record, { name, key, body }, async (id) => {
           const command = envelopeOf(name, { id, actor, receivedAt, requestId }, body);
+          if (command.name === 'retry') return retryUpgrade(deps, scope, record, command);
           if (!isOver || command.name !== 'rollback') return giveUpgrade(deps, scope, record, command);
           await takeBack(deps, record, upgraded, command);
           return findUpgrade(store, scope, record.no);

@@ -209,11 +209,11 @@ test('of the vendor only engineers and leads operate; what was found leads and Q
 });
 
 /** The site has got its version; `kind` tells the register, or does not. */
-const upgraded = async (no: string, kind: 'done' | 'paused') => {
+const upgraded = async (no: string, kind: 'done' | 'paused', outcome = 'done') => {
   const { store } = r.world;
   const found = await store.siteUpgrades.get(r.lead, no, 'fleet-one');
   if (!found) throw new Error('the site is not there');
-  const next = { seq: found.seq + 1, rev: found.rev + 1, state: 'done', outcome: 'done' } as const;
+  const next = { seq: found.seq + 1, rev: found.rev + 1, state: outcome, outcome } as const;
   const record = { ...found, ...next, begun: ['install'] };
   await store.siteUpgrades.flush({
     workflowId: record.workflow.id,
@@ -223,6 +223,20 @@ const upgraded = async (no: string, kind: 'done' | 'paused') => {
     events: [{ seq: record.seq, kind, at: 5, actor: { id: 'system', kind: 'system' }, data: {} }],
   });
 };
+
+test('a retry goes to the sites that have stopped a wave, and never passes them', async () => {
+  const { store, clock } = r.world;
+  const record = await openUpgrade(store, r.lead, { now: clock.now, name: freshName('plan') });
+  const blockers = [
+    { step: 'wave 1', finding: 'pilot', reason: 'lots differ', waivable: true, since: clock.now },
+  ];
+  await r.upgrades.become(record, { ...begun(clock.now), state: 'blocked', blockers });
+  const retry = () => say('lei', 'POST', `/${record.no}/retry`, {});
+  expect(await retry()).toMatchObject(refusal('site.noneFailed'));
+  await upgraded(record.no, 'paused', 'rolled-back');
+  expect(await retry()).toMatchObject({ status: 200, json: { blockers: [{ finding: 'pilot' }] } });
+  expect((await say('lei', 'GET', `/${record.no}/sites/fleet-one`)).json).toMatchObject({ attempt: 2 });
+});
 
 test('what was installed over a release since has to go first', async () => {
   const { store, clock } = r.world;

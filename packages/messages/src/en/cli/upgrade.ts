@@ -15,7 +15,8 @@ export const upgrade = {
   'upgrade.remedy.rollback': 'restore the old version',
   'upgrade.notStarted': 'The upgrade has not started.',
   'upgrade.paused': 'The upgrade is paused.',
-  'upgrade.remedy.retrySite': 'upgrade a failed site again, at once if its window is open',
+  'upgrade.remedy.retrySite': 'upgrade the failed sites again, at once if their windows are open',
+  'upgrade.remedy.withoutPilot': 'go on without a pilot',
   'upgrade.remedy.retryLater': 'upgrade it again on an agreed date',
   'upgrade.remedy.continue': 'continue with the other sites',
   'upgrade.windowOpens': 'window opens {time}',
@@ -51,8 +52,6 @@ export const upgrade = {
   'upgrade.postponedTo': 'postponed to {time}',
   'upgrade.staging': 'staging',
   'upgrade.attempts': 'Attempts at {site}',
-  'upgrade.noPilot':
-    'Later waves do not wait for this site, so they will begin without a pilot. To hold them: perennial upgrade pause {no}',
   'upgrade.postponed': 'postponed',
   'upgrade.offlineFor': 'downtime {time}',
 } as const;

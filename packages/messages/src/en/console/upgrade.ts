@@ -5,6 +5,8 @@ export const upgrade = {
   'upgradeCommand.retry': 'Retry',
   'upgradeCommand.abort': 'Abort',
   'upgradeCommand.accept': 'Accept risk',
+  'upgradeCommand.withoutPilot': 'Go on without a pilot',
+  'upgradeCommand.withoutSites': 'Go on without these sites',
   'upgradeCommand.rollback': 'Roll back',
 
   'siteCommand.skip': 'Skip site',
@@ -92,8 +94,6 @@ export const upgrade = {
   'upgradeForm.notBefore': 'Earliest date',
   'upgradeForm.notBeforeHint':
     'The site takes its first window from this day on. Its customer is told the new time.',
-  'upgradeForm.noPilot':
-    'Later waves do not wait for this site, so they will begin without a pilot. To hold them, pause the upgrade first.',
   'upgradeForm.internalReason': 'Reason (internal)',
   'upgradeSite.postponedTo': 'Postponed to',
 } as const;

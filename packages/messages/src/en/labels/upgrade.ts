@@ -8,6 +8,7 @@ export const upgrade = {
 
   'upgradeStep.planSites': 'Sites and waves',
   'upgradeStep.removeScratch': 'Removal of the scratch copy',
+  'upgradeStep.pilot': 'Pilot',
   'upgradeStep.judgeRehearsal': 'Rehearsal result',
   'upgradeStep.giveNotice': 'Change notice',
   'upgradeStep.reviewUpgrade': 'Review',

@@ -30,8 +30,11 @@ export const upgrade = {
   'upgrade.window.past': 'The window must end in the future, and within seven days.',
   'upgrade.waveLost':
     'The wave’s workflow was lost. Check its sites, then retry to continue, or abort the upgrade.',
+  'upgrade.noPilotYet': 'No pilot site has been upgraded yet, so the later waves are waiting.',
+  'upgrade.noFailedSite':
+    'No site is ready to be retried. Wait for the pilot, retry a single site, or go on without it by accepting the finding {finding}.',
   'upgrade.waveRolledBack':
-    'The wave was rolled back. Retry to continue with the later waves, or abort the upgrade.',
+    'The wave was rolled back. Retry its sites, go on without them, or abort the upgrade.',
   'upgrade.noticeEnds': 'it ends at {time}',
   'upgrade.noSiteLeft': 'No site is left to upgrade.',
   'upgrade.retryApproval': '{why} Retry to request a new one.',

@@ -19,6 +19,7 @@ export const upgrade = {
   'upgrade.notStarted': '升级尚未启动。',
   'upgrade.paused': '升级已暂停。',
   'upgrade.remedy.retrySite': '重新升级失败的站点，窗口开放时立即停机',
+  'upgrade.remedy.withoutPilot': '不经试点，继续升级',
   'upgrade.remedy.retryLater': '在约定的日期重新升级',
   'upgrade.remedy.continue': '继续升级其他站点',
   'upgrade.windowOpens': '维护窗口将于 {time} 开始',
@@ -52,8 +53,6 @@ export const upgrade = {
   'upgrade.postponedTo': '已改期至 {time}',
   'upgrade.staging': '预演站点',
   'upgrade.attempts': '{site} 的历次执行',
-  'upgrade.noPilot':
-    '后续批次不会等待该站点，将在未经试点的情况下开始。如需等待，请暂停：perennial upgrade pause {no}',
   'upgrade.postponed': '已改期',
   'upgrade.offlineFor': '停机 {time}',
 } satisfies Translation<typeof en>;

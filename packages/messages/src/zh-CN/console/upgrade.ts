@@ -8,6 +8,8 @@ export const upgrade = {
   'upgradeCommand.retry': '重试',
   'upgradeCommand.abort': '中止',
   'upgradeCommand.accept': '接受风险',
+  'upgradeCommand.withoutPilot': '不经试点，继续升级',
+  'upgradeCommand.withoutSites': '跳过这些站点，继续升级',
   'upgradeCommand.rollback': '回退',
 
   'siteCommand.skip': '跳过此站点',
@@ -93,7 +95,6 @@ export const upgrade = {
   'siteCommand.postpone': '改期',
   'upgradeForm.notBefore': '最早日期',
   'upgradeForm.notBeforeHint': '站点将在该日起的第一个维护窗口升级，新时间会通知客户。',
-  'upgradeForm.noPilot': '后续批次不会等待该站点，将在未经试点的情况下开始。如需等待，请先暂停升级。',
   'upgradeForm.internalReason': '原因（仅内部可见）',
   'upgradeSite.postponedTo': '已改期至',
 } satisfies Translation<typeof en>;

@@ -11,6 +11,7 @@ export const upgrade = {
 
   'upgradeStep.planSites': '站点与批次',
   'upgradeStep.removeScratch': '删除临时副本',
+  'upgradeStep.pilot': '试点',
   'upgradeStep.judgeRehearsal': '演练结果',
   'upgradeStep.giveNotice': '变更预告',
   'upgradeStep.reviewUpgrade': '复核',

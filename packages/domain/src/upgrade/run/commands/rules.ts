@@ -10,7 +10,7 @@ export type UpgradeCommandBodies = {
   'resume': { note?: string };
   /** Skips unstarted sites, rolls back those in progress and keeps finished ones. */
   'abort': { reason: string };
-  /** Retries all blockers. A stopped wave continues despite its failed sites. */
+  /** Retries the blockers that are not about failed sites. */
   'retry': { note?: string };
   /** Accepts a blocker's finding as a risk. */
   'accept': { finding: string; reason: string };

@@ -1,6 +1,7 @@
 /** The blockers of an upgrade or a site. Some can be accepted as a risk. */
 
 import { Alert, Stack, Text } from '@mantine/core';
+import { isAboutSites, pilotFinding } from '@perennial/domain/upgrade/run/blockers/rules';
 import { useMe } from '../../api/me.ts';
 import { useExplain } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
@@ -15,6 +16,11 @@ type Props = {
   accept?: (body: object, key: string) => Promise<unknown>;
 };
 
+const acceptLabel = (finding: string) => {
+  if (finding === pilotFinding) return 'upgradeCommand.withoutPilot';
+  return isAboutSites({ finding }) ? 'upgradeCommand.withoutSites' : 'upgradeCommand.accept';
+};
+
 export const Blockers = ({ no, blockers, accept }: Props) => {
   const { can } = useMe();
   const titles = useTitles(no);
@@ -27,13 +33,13 @@ export const Blockers = ({ no, blockers, accept }: Props) => {
         {blockers.map(({ step, finding, reason, waivable }) => (
           <Stack key={`${step} ${finding}`} gap={4} align="flex-start">
             <Text size="sm" fw={600}>
-              {titles.get(finding ?? step) ?? (waivable ? finding : undefined)}
+              {titles.get(finding ?? step) ?? (waivable && !isAboutSites({ finding }) ? finding : undefined)}
             </Text>
             <Text size="sm">{explain(reason)}</Text>
             {accept && waivable && can('upgrade.accept') && finding !== undefined ? (
               <DialogButton
-                label={t('upgradeCommand.accept')}
-                aria-label={`${t('upgradeCommand.accept')}: ${finding}`}
+                label={t(acceptLabel(finding))}
+                aria-label={`${t(acceptLabel(finding))}: ${finding}`}
                 form={reasoned(t)}
                 send={(body, key) => accept({ finding, ...body }, key)}
                 changes={['upgrade-risks']}

@@ -61,12 +61,8 @@ const siteRetry = (t: Translate, mayHaveRun: boolean): Form => ({
   bodyOf: (values) => ({ ...given(values, 'note'), ...(values.runAgain ? { runAgain: true } : {}) }),
 });
 
-/** `mayHaveRun`: a retry could repeat a step that has taken effect. `isLastPilot`: later waves would begin without one. */
-export const siteForms = (
-  t: Translate,
-  mayHaveRun = false,
-  isLastPilot = false,
-): Record<SiteAction, Form> => ({
+/** `mayHaveRun`: a retry could repeat a step that has taken effect. */
+export const siteForms = (t: Translate, mayHaveRun = false): Record<SiteAction, Form> => ({
   'keep': reasoned(t),
   'release-writers': reasoned(t),
   'skip': reasoned(t),
@@ -78,7 +74,7 @@ export const siteForms = (
         kind: 'date',
         name: 'until',
         label: t('upgradeForm.notBefore'),
-        hint: `${t('upgradeForm.notBeforeHint')}${isLastPilot ? ` ${t('upgradeForm.noPilot')}` : ''}`,
+        hint: t('upgradeForm.notBeforeHint'),
       },
       { kind: 'line', name: 'reason', label: t('upgradeForm.internalReason'), optional: true },
     ],

@@ -1,7 +1,6 @@
 /** A site's card in its wave, and the dialog with its steps and checks. */
 
 import { Anchor, Badge, Card, Group, Progress, Stack, Text, UnstyledButton } from '@mantine/core';
-import { leavesNoPilot } from '@perennial/domain/upgrade/run/pending/rules';
 import { isRollingBack, siteStages } from '@perennial/domain/upgrade/site/rules';
 import { manualStepMessages } from '@perennial/messages/manual-step';
 import { useQuery } from '@tanstack/react-query';
@@ -117,7 +116,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
   const offered = offeredAt(site, run).filter((name) =>
     can(name === 'keep' ? 'upgrade.accept' : 'upgrade.operate'),
   );
-  const forms = siteForms(t, offersRunAgain(site), run && leavesNoPilot(run, site));
+  const forms = siteForms(t, offersRunAgain(site));
   return (
     <Stack>
       <Blockers

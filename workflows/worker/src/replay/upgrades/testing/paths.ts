@@ -35,7 +35,7 @@ export const upgradePaths: UpgradePath[] = [
   },
   {
     name: 'stopped-and-taken-up',
-    shows: ['wave-begun', 'wave-stopped', 'blocked', 'retried', 'wave-done', 'closed'],
+    shows: ['wave-begun', 'wave-stopped', 'blocked', 'wave-done', 'closed'],
     parts: { wave: 'wave/1', site: 'site-upgrade/a' },
     play: async (world) => {
       const u = await world.open(['a', 'b'], aPlan({ waves: [{ ...waves[1] }] }));
@@ -47,7 +47,7 @@ export const upgradePaths: UpgradePath[] = [
       await u.say('start', {});
       await u.sign();
       await u.until('its site to be back', () => u.run()?.waves[0]?.sites['rolled-back'] === 1);
-      await u.say('retry', {});
+      await u.say('accept', { finding: 'wave.1', reason: 'only this site is affected' });
       await u.handle.result();
       return u;
     },
@@ -80,7 +80,7 @@ export const upgradePaths: UpgradePath[] = [
   },
   {
     name: 'installed-by-hand',
-    shows: ['wave-begun', 'wave-stopped', 'retried'],
+    shows: ['wave-begun', 'wave-stopped'],
     parts: { site: 'site-upgrade/a' },
     play: async (world) => {
       const { recipe, invariants } = aManualPlan();
@@ -103,7 +103,7 @@ export const upgradePaths: UpgradePath[] = [
       await u.sayTo('a', 'rollback', { reason: 'the installer hangs' });
       await report('a', 'run install', 'after stock');
       await u.until('its site to be back', () => u.run()?.waves[0]?.sites['rolled-back'] === 1);
-      await u.say('retry', {});
+      await u.say('accept', { finding: 'wave.1', reason: 'only this site is affected' });
       await u.handle.result();
       return u;
     },
