@@ -105,6 +105,8 @@ export const consoleVariants = {
   'workbook.struck': 'This is struck through. Should it be imported?',
   'workbook.otherAmounts':
     'The columns {headings} are not imported, but may change what is owed. Head the agreed fee 年费 and the sum paid so far 已收, and choose the file again.',
+  'plan.oldVersion.remedy': 'Set `version: 3` in the plan’s YAML, and check it again.',
+  'deliver.stagingGone.remedy': 'Select Reload, which replaces them.',
   'workbook.mergedAmount':
     'An amount is merged over several contracts or payments in {ranges}. To divide it, give each row its own amount, and choose the file again.',
   'workbook.smallFee':

@@ -91,6 +91,8 @@ export const consoleVariants = {
   'workbook.struck': '此处带有删除线，是否导入？',
   'workbook.otherAmounts':
     '{headings} 列不会导入，但可能影响欠款。请把实际应付的年费列命名为“年费”、累计收款列命名为“已收”，再重新选择文件。',
+  'plan.oldVersion.remedy': '请在方案的 YAML 中改为 `version: 3`，再重新检查。',
+  'deliver.stagingGone.remedy': '请点击“重新载入”，新数据将替换这些数据。',
   'workbook.mergedAmount':
     '{ranges} 的金额跨多份合同或多笔收款合并。如需分摊，请逐行填写金额后重新选择文件。',
   'workbook.smallFee': '年费只有 {fee}。如果单位是万元，请在表头注明“(万元)”后重新选择文件。',
