@@ -79,10 +79,10 @@ test('a violated invariant, whose rows stay out of the workflow', async () => {
   expect(JSON.stringify(stepResultOf([result]))).not.toContain('HIDDEN');
 });
 
-test('a summary of differing rows, which is still a string in `text`', () => {
+test('a summary of differing rows', () => {
   const summary = summaryOf([{ kind: 'missing', table: 'lot', key: ['1'] }], 2);
   const result = evidenceOf('proof.rowsDiffer', { summary });
-  expect(result.text.params).toEqual({ summary: '1 missing in lot, and 2 more' });
+  expect(result.evidence).toContain('1 missing in lot, and 2 more');
   expect(byCode(result)).toBe('源库与目标库不一致：lot 缺少 1 行、另有 2 处。');
 });
 

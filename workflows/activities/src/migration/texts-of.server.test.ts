@@ -58,7 +58,7 @@ afterAll(async () => {
 
 /** What the check says of the encoding, with the line of the plan. */
 const saidOf = async (kind: 'postgres' | 'files', connection: string, encoding: Encoding) => {
-  const text = `version: 1
+  const text = `version: 3
 name: texts
 site: acme
 source:
@@ -87,22 +87,22 @@ approvals: { load: change, goNoGo: change }
     .map(({ level, line, message, remedy }) => `${level} ${line} ${message} ${remedy}`);
 };
 
-const misread = (unread: number, wrong: string, right: string): string =>
-  `error 7 ${unread} of 60 sampled values of "t_item"."name" cannot be read as ${wrong}. Set \`encoding: ${right}\`, which reads them correctly.`;
+const misread = (count: number, wrong: string, right: string) =>
+  expect.stringMatching(
+    `^error 4 ${count} of ${count} .* t_item.name do not look like ${wrong}.*\\b${right}\\b`,
+  );
 
 test('a SQL_ASCII database that is written in another encoding than the plan says is told at its line', async () => {
   await legacyDatabase('old-gbk', names.map(written.gb18030));
   await legacyDatabase('old-utf8', names.map(written['utf-8']));
-  expect(await saidOf('postgres', 'old-gbk', 'utf-8')).toEqual([misread(60, 'utf-8', 'gb18030')]);
-  const [said, ...rest] = await saidOf('postgres', 'old-utf8', 'gbk');
-  expect(said).toMatch(/^error 7 \d+ of 60 .* cannot be read as gbk\. Set `encoding: utf-8`/);
-  expect(rest).toEqual([]);
+  expect(await saidOf('postgres', 'old-gbk', 'utf-8')).toEqual([misread(60, 'utf-8', 'gbk')]);
+  expect(await saidOf('postgres', 'old-utf8', 'gbk')).toEqual([misread(60, 'gbk', 'utf-8')]);
   expect(await saidOf('postgres', 'old-gbk', 'gb18030')).toEqual([]);
   expect(await saidOf('postgres', 'old-utf8', 'utf-8')).toEqual([]);
 });
 
 test('latin1, which reads any bytes, is found out where they are Chinese', async () => {
-  expect(await saidOf('postgres', 'old-gbk', 'latin1')).toEqual([misread(60, 'latin1', 'gb18030')]);
+  expect(await saidOf('postgres', 'old-gbk', 'latin1')).toEqual([misread(60, 'latin1', 'gbk')]);
   expect(await saidOf('postgres', 'old-utf8', 'latin1')).toEqual([misread(60, 'latin1', 'utf-8')]);
   const western = ['Größe', 'Müller', 'Käse', 'Straße', 'Übung', 'façade'];
   const texts = names.map((_, i) => Buffer.from(`${western[i % western.length]} ${i}`, 'latin1'));
@@ -110,19 +110,19 @@ test('latin1, which reads any bytes, is found out where they are Chinese', async
   expect(await saidOf('postgres', 'western', 'latin1')).toEqual([]);
 });
 
-test('single broken values, and a handful of texts, do not block a plan of version 1', async () => {
+test('a single broken value does not block a plan, but a handful of texts in another encoding do', async () => {
   const broken = Buffer.from([0x41, 0xff, 0xff]);
   await legacyDatabase('broken', [...names.map(written.gb18030), broken]);
   expect(await saidOf('postgres', 'broken', 'gb18030')).toEqual([]);
   await legacyDatabase('few', names.slice(0, 10).map(written.gb18030));
-  expect(await saidOf('postgres', 'few', 'utf-8')).toEqual([]);
+  expect(await saidOf('postgres', 'few', 'utf-8')).toEqual([misread(10, 'utf-8', 'gbk')]);
 });
 
 test('so it is with text files, but for those that say their own encoding', async () => {
   secrets.set('secret:files', files.folder);
   const lines = ['id,name', ...names.map((name, i) => `${i},${name}`), ''].join('\n');
   await files.put('t_item.csv', written.gb18030(lines));
-  expect(await saidOf('files', 'files', 'utf-8')).toEqual([misread(60, 'utf-8', 'gb18030')]);
+  expect(await saidOf('files', 'files', 'utf-8')).toEqual([misread(60, 'utf-8', 'gbk')]);
   expect(await saidOf('files', 'files', 'gb18030')).toEqual([]);
   await files.put('t_item.columns', '{"encoding": "gb18030"}');
   expect(await saidOf('files', 'files', 'utf-8')).toEqual([]);

@@ -83,7 +83,7 @@ test("a closed upgrade counts a single site's rollback", () => {
   expect(rowsOf(upgradeDetails(fleet.state(), fleet.now(), english))['An engineer must act']).toContain(
     'a: prices are wrong',
   );
-  fleet.say('retry', { note: 'only this customer has such prices' });
+  fleet.say('accept', { finding: 'pilot', reason: 'only this customer has such prices' });
   fleet.go();
   const details = upgradeDetails(fleet.state(), fleet.now(), english);
   expect(rowsOf(details)).toMatchObject({
