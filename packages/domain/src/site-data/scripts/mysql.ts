@@ -31,18 +31,11 @@ url_part() {
 # MariaDB's client cannot verify a certificate without its name. Since 11.4 it warns unless the choice is stated.
 tls_options() {
   case $(maker "$client" --version)/$tls in
-    MySQL/) ;;
-    MySQL/*) login+=("--ssl-mode=$tls") ;;
-    */) login+=(--skip-ssl-verify-server-cert) ;;
+    MySQL/*) login+=(\${tls:+"--ssl-mode=$tls"}) ;;
     */DISABLED) login+=(--skip-ssl-verify-server-cert --skip-ssl) ;;
-    */REQUIRED) login+=(--ssl --skip-ssl-verify-server-cert) ;;
+    */ | */REQUIRED) login+=(\${tls:+--ssl} --skip-ssl-verify-server-cert) ;;
     *) login+=(--ssl-verify-server-cert) ;;
   esac
-}
-# Without verification, MariaDB's client falls back to plain text.
-require_tls() {
-  [[ $tls != REQUIRED || $(sql -e "SHOW STATUS LIKE 'Ssl_cipher'" 2>/dev/null) != Ssl_cipher$'\t' ]] ||
-    fail 'The URL has ssl-mode=REQUIRED, but the server offers no TLS.'
 }
 db_login() {
   db=\${MYSQL_DATABASE:-}
@@ -64,7 +57,6 @@ db_connect() {
   other=$(made_by MySQL mysql)
   if [[ $other && $client != mysql && $(maker sql -e 'SELECT VERSION()') = MySQL ]]; then client=$other; db_login; fi
   require_session
-  require_tls
 }
 # Prints the account's privileges on a database, between commas.
 privileges() {
@@ -289,8 +281,13 @@ db_replace() {
   rm -f "$home"/counters-*
 }`;
 
-/** A transaction that stays prepared for two seconds has lost its coordinator, and only a person can decide it. */
 const prerequisites = bash`
+# Without verification, MariaDB's client falls back to plain text.
+require_tls() {
+  [[ $tls != REQUIRED || $(sql -e "SHOW STATUS LIKE 'Ssl_cipher'" 2>/dev/null) != Ssl_cipher$'\t' ]] ||
+    fail 'The URL has ssl-mode=REQUIRED, but the server offers no TLS.'
+}
+# A transaction that stays prepared for two seconds has lost its coordinator.
 require_no_prepared() {
   local found
   found=$(prepared)
@@ -302,6 +299,7 @@ require_no_prepared() {
 db_prerequisites() {
   local server found
   need "$client" "$dumper"
+  require_tls
   is_gone && return
   server=$(sql -D "$db" -e 'SELECT VERSION()')
   case $server/$("$dumper" --version) in
@@ -322,7 +320,7 @@ db_prerequisites() {
 }`;
 
 export const mysql: EngineScripts = {
-  connect: [mysqlClient, session, connect].join('\n'),
+  connect: compact([mysqlClient, session, connect].join('\n')),
   save: compact(
     [requireAll, exists, inspect, dumping, unsetSession, selectRows, writeRows, plainRows, save].join('\n'),
   ),
