@@ -29,7 +29,7 @@ const shown = (sources: readonly Sources[], payment: SettlingPayment) => {
   const { settles, paidOn, reversedOn } = payment;
   const facts = sources
     .filter(({ contract }) => settles.some((one) => one.contract === contract.id))
-    .map((one) => factsOn(one, paidOn));
+    .map((one) => factsOn(one, paidOn, payment.openedAt));
   return {
     ...payment,
     settles: reversedOn ? [] : settles,

@@ -4,7 +4,7 @@ import { requireCovered } from '@perennial/domain/access/covered';
 import { notFound } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
-import { addDays } from '@perennial/domain/time/dates';
+import { addDays, dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { findContract } from '../../contract/api/index.ts';
@@ -33,7 +33,7 @@ export const enteredShape = {
   isEarly: z
     .boolean()
     .optional()
-    .describe('Dated more than 90 days before the contract, as with a mistyped year'),
+    .describe('Dated more than 90 days before both the contract and its recording, as with a mistyped year'),
   isInOpening: z
     .boolean()
     .optional()
@@ -54,9 +54,12 @@ export const findAccount = async (store: Store, scope: Scope, id: string): Promi
 export const factsOn = (
   { contract, versions, opening }: Account,
   date: string,
+  recordedAt: number,
 ): { currency: string; isEarly?: true; isInOpening?: true } => ({
   currency: currencyOn(versions, date),
-  ...(date < addDays(contract.from, -90) && { isEarly: true }),
+  ...([contract.from, dateAt(contract.timeZone, recordedAt)].every((day) => date < addDays(day, -90)) && {
+    isEarly: true,
+  }),
   ...(opening?.balance !== undefined && date <= (opening.moneyOn ?? '') && { isInOpening: true }),
 });
 

@@ -18,7 +18,7 @@ const response = model('AccountItem', {
 });
 
 const shown = (item: AccountItem, account: Account): ViewOf<typeof response> => ({
-  ...factsOn(account, item.date),
+  ...factsOn(account, item.date, item.openedAt),
   ...item,
   ...(item.kind === 'invoice' && { isInOpening: undefined }),
 });
@@ -56,7 +56,7 @@ export const itemRoutes: Routes = (app, deps) => {
       requirePast('/date', body.date, contract, now());
       if (body.dueOn && (body.kind !== 'charge' || body.dueOn < body.date))
         throw invalidField('/dueOn', 'range', msg('statement.dueOn'));
-      if (currency && currency !== factsOn(account, body.date).currency)
+      if (currency && currency !== factsOn(account, body.date, now()).currency)
         throw invalidField('/date', 'currency', msg('statement.currencyOnDay', { currency }));
       const item = { ...body, contract: contract.id, customer: contract.customer };
       const attempt = { request: requestKey(c, [item, separate]), separate };

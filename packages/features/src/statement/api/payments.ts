@@ -19,7 +19,7 @@ const response = model('Payment', {
 });
 
 const shown = (payment: Payment, account: Account): ViewOf<typeof response> => ({
-  ...factsOn(account, payment.paidOn),
+  ...factsOn(account, payment.paidOn, payment.openedAt),
   ...payment,
 });
 
