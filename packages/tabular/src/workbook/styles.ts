@@ -18,7 +18,7 @@ const standardSpelling = (format: string): string =>
 const styleOf = (id: number, custom: string | undefined): Style => {
   // 46 is a duration, [h]:mm:ss, in every country.
   if (custom === undefined && id !== 46 && isBuiltInDate(id)) return { kind: 'date' };
-  // A built-in format shows the currency of whoever opens the file.
+  // A built-in format takes its currency symbol from the reader's locale.
   const format = custom === undefined ? getFormatFromId(id).replaceAll('$', '') : standardSpelling(custom);
   if (/^(\[[^\]]*\])*(general|@|)$/i.test(format) && !/\[\$[^-]/.test(format)) return { kind: 'number' };
   return { kind: isDateFormat(format) ? 'date' : 'number', format };

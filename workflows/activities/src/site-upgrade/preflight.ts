@@ -6,6 +6,7 @@ import { unresolvedStates } from '@perennial/domain/ticket/rules';
 import { withoutBaseline } from '@perennial/domain/upgrade/health/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { copiedSite } from '@perennial/domain/upgrade/rehearsal/rules';
+import { waveBlockerStep } from '@perennial/domain/upgrade/run/blockers/rules';
 import { asEvidence, type Coded, evidenceIn, msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
 import { atSite, withCoverage } from './at-site.ts';
@@ -76,7 +77,9 @@ const stoppedMeanwhile = async (
   { tenant, upgrade }: Bounded,
 ): Promise<Observation[]> => {
   const run = await store.upgrades.get({ tenant, actor: systemActor, requestId: upgrade }, upgrade);
-  const wave = run?.waves.find(({ number }) => run.blockers.some(({ step }) => step === `wave ${number}`));
+  const wave = run?.waves.find(({ number }) =>
+    run.blockers.some(({ step }) => step === waveBlockerStep(number)),
+  );
   if (!wave) return [];
   const evidence = asEvidence(msg('upgrade.laterWaveStopped', { wave: wave.name }));
   return [{ id: 'site.plan', verdict: 'failed', ...evidence, tookMs: 0 }];

@@ -126,7 +126,7 @@ test('the customer is asked to sign a trial load only on request', () => {
   expect(nextCommands(game.record(), lead)).toContain('request-sign-off');
   game.say('request-sign-off', {});
   expect(stepsOf(game, failing('checkFiles'))).toEqual(['checkFiles']);
-  expect(game.record().approvals, 'nobody is asked to sign what cannot go on').toHaveLength(1);
+  expect(game.record().approvals, 'no sign-off is requested while a check fails').toHaveLength(1);
   game.say('retry', {});
   expect(stepsOf(game)).toEqual(['checkFiles', 'checkTarget']);
   expect(game.record().approvals.at(-1)).toMatchObject({ gate: 'reconciliation', state: 'pending' });
