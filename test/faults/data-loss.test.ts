@@ -40,20 +40,25 @@ describe.skipIf(!systemPostgres)('a migration that cannot be undone', { timeout:
     for (const close of closing.reverse()) await close();
   });
 
-  test('with a version 1 plan', async () => {
+  test('with the vendor’s own backup to a fixed name', async () => {
     const { sh, cli, signAll, lead, owner } = world;
     // The site falls ill as soon as its users are back.
     const drain = {
       ...plan.recipe.drain,
       undo: 'rm closed; [ "$PERENNIAL_SITE $(cat VERSION)" != "m-soak 2.0.0" ] || touch sick',
     };
-    const { no, findings, get, reaches, rollBack } = await world.start({
+    const { no, get, reaches, rollBack } = await world.start({
       ...plan,
       recipe: { ...plan.recipe, drain },
       soakMs: '1s',
     });
-    expect(findings.find(({ code }) => code === 'shell').message).toMatch(/backup.*schema/);
+    const accept = async (site, finding, reason) => {
+      await reaches(site, { blockers: [{ finding }] });
+      await cli('upgrade', 'accept', no, '--site', site, '--finding', finding, '--reason', reason);
+    };
+    await Promise.all(plan.select.sites.map((id) => accept(id, 'site.copyMethod', 'saved by hand')));
     for (const id of ['m-rows', 'm-hang', 'm-noop']) {
+      await accept(id, 'site.copy', 'nobody was online');
       await reaches(id, { state: 'rolled-back', rollback: { verdict: 'passed' } });
       expect(await stock(id)).toBe(original);
     }
@@ -79,17 +84,7 @@ describe.skipIf(!systemPostgres)('a migration that cannot be undone', { timeout:
     // The backup step writes to a fixed name, so it must not run again.
     await reaches('m-soak', { blockers: [{ finding: 'site.copy' }] });
     expect(await stock('m-soak')).toMatch(/L4.*L5/s);
-    await cli(
-      'upgrade',
-      'accept',
-      no,
-      '--site',
-      'm-soak',
-      '--finding',
-      'site.copy',
-      '--reason',
-      'saved to /mnt',
-    );
+    await accept('m-soak', 'site.copy', 'saved to /mnt');
     await reaches('m-soak', { state: 'rolled-back' });
     expect(await stock('m-soak')).toBe(original);
     const { losses } = await get('/report');
@@ -100,7 +95,7 @@ describe.skipIf(!systemPostgres)('a migration that cannot be undone', { timeout:
     );
   });
 
-  test('with a version 2 plan, delivered scripts and no invariants', async () => {
+  test('with built-in backups, delivered scripts and no invariants', async () => {
     const { sh, cli, call, home, signAll, lead } = world;
     const path = `/v1/releases/mini@2.0.0/artefacts?bytes=5&sha256=${hash('sha256', migration)}`;
     await expect(call('POST', path, 'other')).rejects.toThrow('does not have the SHA-256');
@@ -109,7 +104,6 @@ describe.skipIf(!systemPostgres)('a migration that cannot be undone', { timeout:
     const run = '"$PERENNIAL_ARTEFACTS/migrate.sh"\n[ "$PERENNIAL_SITE" != s-lines ] | cat\necho finished';
     const { no, get, site, reaches, rollBack } = await world.start({
       ...plan,
-      version: 2,
       select: { sites: strictSites },
       data: { engine: 'postgresql', folders: ['files'] },
       recipe: {

@@ -37,7 +37,7 @@ const step = (id: string, run: string, undo: string) => ({
   undo: `echo undo-${id} >> log; ${undo}`,
 });
 const planFor = (site: string, staging: string) => ({
-  version: 1,
+  version: 2,
   name: site,
   release,
   risk: 'normal',
@@ -57,6 +57,7 @@ const planFor = (site: string, staging: string) => ({
     ],
   },
   checks: [{ id: 'answers', probe: { kind: 'command', run: 'echo ok' }, expect: { equals: 'ok' } }],
+  safetyCopy: { onFailure: 'restore' },
   regression: [],
   invariants: [{ id: 'total', probe: { kind: 'sql', query: 'SELECT sum(qty) FROM stock' } }],
 });

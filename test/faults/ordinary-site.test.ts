@@ -16,6 +16,7 @@ import { eventually, openPlatform } from './sites/platform.ts';
 const plants = ['plant', 'twin'];
 // The product's pattern for the plant also matches the staging database.
 const databases = { stg: ['plant_test'], plant: ['plant', 'plant_002'], twin: ['twin', 'twin_002'] };
+const installed = [{ product: 'mini', version: '1.0.0' }];
 const busy = ['receipt', 'tick', 'op_log'];
 
 const schema = `CREATE TABLE lot (id int AUTO_INCREMENT PRIMARY KEY, code varchar(20), weight float);
@@ -68,7 +69,7 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
     const rows = [
       { id: 'stg', connection: 'env:STAGING', target: { kind: 'script', folder: join(home, 'stg') } },
       ...plants.map((id) => ({ id, target: { kind: 'agent', id } })),
-    ].map((row) => ({ ...row, installed: [{ product: 'mini', version: '1.0.0' }] }));
+    ].map((row) => ({ ...row, installed }));
     const agents = Object.fromEntries(plants.map((id) => [id, { secrets: { DATABASE_URL: urlOf(id) } }]));
     world = await openPlatform({ home, rows, agents, settings: { STAGING: urlOf('stg') } }, closing);
     await world.cli('product', 'apply', join(import.meta.dirname, 'sites/product.yaml'));
@@ -79,9 +80,15 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
     for (const close of closing.reverse()) await close();
   });
 
-  test('the site test finds what is there', async () => {
+  test('the site test finds what is there, and fails until the other database is excluded', async () => {
     await eventually(() => world.call('POST', '/v1/sites/plant/test', {})).toMatchObject({
-      state: 'incomplete',
+      state: 'failed',
+      items: expect.arrayContaining([
+        expect.objectContaining({
+          id: 'survey',
+          evidence: expect.stringContaining('other databases in the site survey'),
+        }),
+      ]),
     });
     const list = await world.cli('site', 'survey', 'plant');
     for (const line of [
@@ -97,6 +104,9 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
       expect(list).toMatch(line);
     expect(await world.cli('--lang', 'zh-CN', 'site', 'survey', 'plant')).toContain('无法区分');
     await expect(world.call('GET', '/v1/sites/plant/survey', undefined, world.owner)).rejects.toThrow('403');
+    const exclude = { databases: ['legacy'] };
+    await world.addSites(plants.map((id) => ({ id, target: { kind: 'agent', id }, installed, exclude })));
+    expect(await world.call('POST', '/v1/sites/plant/test', {})).toMatchObject({ state: 'incomplete' });
   });
 
   test('the signers learn of it, but of nobody else’s database', async () => {
@@ -135,8 +145,8 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
       'Covered configuration files: app.conf.',
       'Covered linked folders and files: upload/2025.',
       expect.stringMatching(/own database objects.*(?=.*closing)(?=.*heavy)(?=.*log_receipt)/),
+      expect.stringMatching(/^Excluded databases.*legacy/),
       expect.stringMatching(/^Excluded accounts.*site@%/),
-      'These databases are not saved, compared or rolled back: legacy.',
     ]);
   });
 

@@ -1,6 +1,6 @@
 /** Upgrades of a vendor without a staging site. The live sites log every command that runs in their folders. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, readlinkSync } from 'node:fs';
 import { systemPostgres } from '@perennial/connectors/testing/postgres';
 import { sized } from '@perennial/testkit/env';
 import { scratchProcesses } from '@perennial/testkit/scratch-processes';
@@ -22,7 +22,9 @@ const product = {
   },
   checks: [{ id: 'lots', probe: { kind: 'sql', query: 'SELECT count(*) FROM stock' }, expect: { min: 3 } }],
 };
-const scratch = { copy: ['VERSION'], setup: 'test ! -e files/broken' };
+/** The copy has no network but its own loopback. */
+const setup = `test ! -e files/broken; test "$(readlink /proc/self/ns/net)" != '${readlinkSync('/proc/self/ns/net')}'`;
+const scratch = { copy: ['VERSION'], setup };
 const untouched = '1.0.0\nL1\nL1|10\nL2|20\nL3|30';
 
 describe.skipIf(!systemPostgres)('without a staging site', { timeout: 400_000 }, () => {

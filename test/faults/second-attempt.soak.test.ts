@@ -38,7 +38,6 @@ test.skipIf(!systemPostgres)(
     await sh('a-fails', `touch hold broken; ${inEach((table) => `CREATE TABLE ${table} AS TABLE stock`)}`);
     const { no, get, reaches } = await start({
       ...plan,
-      version: 2,
       select: { sites },
       waves: sites.map((name) => ({ name, take: { sites: [name] }, maxFailed: 1 })),
       data: { engine: 'postgresql', folders: ['files'] },

@@ -1,5 +1,5 @@
 # The demo ERP from 1.0 to 1.1 where it runs as a project of Docker Compose: containers are replaced by those of another image.
-version: 1
+version: 2
 name: erp-1.1-compose
 release: { product: demo-erp, version: 1.1.0 }
 risk: normal

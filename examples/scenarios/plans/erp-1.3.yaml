@@ -1,5 +1,5 @@
 # The demo ERP from 1.0 to 1.3. Every step can be taken back; `./erp` is the ERP's own tool in a site's folder.
-version: 1
+version: 2
 name: erp-1.3
 release: { product: demo-erp, version: 1.3.0 }
 risk: normal

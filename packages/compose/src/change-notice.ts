@@ -1,6 +1,7 @@
 /** Emails about changes: the notice, its cancellation, a missing acknowledgement, and the assessment reminder. */
 
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
+import { shownStart } from '@perennial/domain/change-notice/rules';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { formatInstant } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
@@ -28,7 +29,7 @@ export const noticeFacts = ({ notice, timeZone }: Facts, locale: Locale) => ({
   ),
   title: titleOf(notice, locale),
   sites: notice.sites.join(mailMessages(locale)('format.listComma')),
-  start: formatInstant(notice.earliestStart, timeZone),
+  start: formatInstant(shownStart(notice), timeZone),
   acknowledgeBy: formatInstant(notice.acknowledgeBy, timeZone),
 });
 

@@ -1,6 +1,6 @@
 /** Turns bytes into text. This is the only place that detects an encoding. */
 
-import { isUtf8 } from 'node:buffer';
+import { isAscii, isUtf8 } from 'node:buffer';
 import { TextDecoder } from 'node:util';
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
@@ -72,14 +72,23 @@ const wordsBeyondAscii = (bytes: Buffer): Buffer => {
 
 /** By the detector's names. It also knows the others, so that a file in one of them is refused and not read as GBK. */
 const accepted = new Map([
+  ['utf-8', 'utf-8'],
   ['GB18030', 'gb18030'],
   ['utf-16-le', 'utf-16le'],
   ['utf-16-be', 'utf-16be'],
 ]);
-const detectEncodings = [...accepted.keys(), 'big5', 'windows-1252', 'windows-1251', 'cp932'];
+const detectEncodings = [
+  'GB18030',
+  'utf-16-le',
+  'utf-16-be',
+  'big5',
+  'windows-1252',
+  'windows-1251',
+  'cp932',
+];
 
-/** UTF-8, UTF-16 or GBK. Undefined for any other encoding, and where the bytes fit two. */
-export const detectEncoding = (given: Uint8Array): string | undefined => {
+/** The detector's name of the encoding. Undefined where the bytes fit two. */
+const guessEncoding = (given: Uint8Array): string | undefined => {
   const bytes = Buffer.from(given.buffer, given.byteOffset, given.length);
   const isWide = bytes.subarray(0, 4_000).includes(0);
   if (!isWide && isUtf8(bytes)) return isSoundUtf8(bytes) ? 'utf-8' : undefined;
@@ -87,7 +96,35 @@ export const detectEncoding = (given: Uint8Array): string | undefined => {
   // UTF-8 with a few damaged bytes is often valid GBK too.
   const text = sample.toString();
   if (!isWide && text.split(/\p{sc=Han}/u).length > text.split('\uFFFD').length) return undefined;
-  return accepted.get(detect(sample, { detectEncodings }).encoding ?? '');
+  return detect(sample, { detectEncodings }).encoding ?? undefined;
+};
+
+/** UTF-8, UTF-16 or GBK. Undefined for any other encoding, and where the bytes fit two. */
+export const detectEncoding = (bytes: Uint8Array): string | undefined =>
+  accepted.get(guessEncoding(bytes) ?? '');
+
+const knownLabel = (label = ''): string | undefined => {
+  try {
+    return decoderFor(label.replace(/^(?:x-|windows-|ms)(9\d\d)$/i, 'cp$1')).encoding;
+  } catch (error) {
+    if (error instanceof TableError) return undefined;
+    throw error;
+  }
+};
+
+/** Mail programs put these labels on anything, so the bytes must bear them out. Any other was chosen on purpose. */
+const isDoubtful = (bytes: Uint8Array, label: string | undefined): boolean => {
+  if (label === 'utf-8') return !isUtf8(bytes);
+  if (label === 'gbk' || label === 'gb18030') return isUtf8(bytes);
+  return !isAscii(bytes) && [undefined, 'windows-1252', 'iso-2022-jp'].includes(label);
+};
+
+/** Text whose label may be missing or wrong, as in a mail. Nobody can be asked, so a damaged byte becomes U+FFFD. */
+export const decodeLabelled = (bytes: Uint8Array, label?: string): string => {
+  if (isAscii(bytes) && !/2022|16/.test(label ?? '')) return Buffer.from(bytes).toString();
+  const stated = byteOrderMark(bytes)?.encoding ?? knownLabel(label);
+  const found = isDoubtful(bytes, stated) ? knownLabel(guessEncoding(bytes)) : undefined;
+  return decoderFor(found ?? stated ?? 'utf-8', false).decode(bytes);
 };
 
 const gbk = new TextDecoder('gb18030');

@@ -38,6 +38,11 @@ export const openWorld = async () => {
   onTestFinished(erp.stop);
   await writeFile(join(erp.home, '8.2.sql'), 'UPDATE stock SET quantity = quantity + 1');
   await writeFile(join(erp.home, '8.3.sql'), 'UPDATE stock SET quantity = quantity + 100');
+  // Fails only in the database `production`.
+  await writeFile(
+    join(erp.home, '8.4.sql'),
+    "UPDATE stock SET quantity = quantity / (current_database() <> 'production')::int",
+  );
   const stack = await startStack({ services: true, disposable: true });
   onTestFinished(() => stopChecked(stack), checkedStopMs);
   const browser = await openBrowser();

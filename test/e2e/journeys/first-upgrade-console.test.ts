@@ -1,6 +1,9 @@
-/** From `perennial init` to two upgrades in a row in the console, with a postponed site and a look at Temporal UI. */
+/** From `perennial init` to three upgrades in the console, with a postponed site, a look at Temporal UI and a failed pilot. */
+
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dayAt } from '@perennial/domain/time/china';
+import { soak } from '@perennial/testkit/env';
 import { expect, test } from 'vitest';
 import { temporalUiText } from '../browser/temporal-ui.ts';
 import { fillIn, submit } from '../console/setup.ts';
@@ -109,8 +112,64 @@ const expectInTemporalUi = async ({ visits }, no, summary) => {
   await tab.close();
 };
 
+const addSecondPlant = async ({ erp, call, startAgent }) => {
+  const [id, folder] = ['second', erp.folderOf('second')];
+  await erp.query('production', 'CREATE DATABASE second');
+  await erp.query(id, 'CREATE TABLE stock AS SELECT 1 AS quantity');
+  await mkdir(folder);
+  await writeFile(join(folder, 'VERSION'), '8.3');
+  const { customer, installed, maintenance, url } = await call(
+    'GET',
+    '/v1/registers/sites/customer-1-site-1',
+  );
+  const row = {
+    id,
+    name: '无锡工厂',
+    customer,
+    url,
+    maintenance,
+    target: { kind: 'agent', id },
+    installed: installed.map(({ product, version }) => ({ product, version })),
+  };
+  await call('PUT', '/v1/registers/sites', { rows: [row], reason: 'new plant' });
+  const { config } = await call('POST', '/v1/agents', { id, site: id, folder });
+  const file = JSON.stringify({ ...config, secrets: { DATABASE_URL: erp.urlOf(id) } });
+  await writeFile(join(erp.home, 'second.json'), file, { mode: 0o600 });
+  startAgent('second.json');
+  await eventually(() => call('GET', '/v1/agents')).toSatisfy(({ items }) =>
+    items.every(({ seenAt }) => seenAt),
+  );
+};
+
+const retryFailedPilot = async (world) => {
+  const { visits, call, erp } = world;
+  await visits.become('lead');
+  await addSecondPlant(world);
+  await visits.open('/upgrades');
+  await startRelease(world, '8.4', '沿用 U-1002');
+  await world.awaitApproval('U-1003');
+  await world.sign('U-1003');
+  // A rollback counts as an attempt too.
+  const pilotFails = async (attempt) => {
+    await eventually(() => call('GET', '/v1/upgrades/U-1003/sites/customer-1-site-1')).toMatchObject({
+      attempt,
+      state: 'rolled-back',
+    });
+    await eventually(() => call('GET', '/v1/upgrades/U-1003')).toMatchObject({ state: 'blocked' });
+  };
+  await pilotFails(2);
+  await visits.become('lead');
+  const page = await visits.open('/upgrades/U-1003');
+  await world.inspect('failed-pilot');
+  await button(page, '重试').first().click();
+  await submit(page.getByRole('dialog'));
+  await pilotFails(4);
+  expect(await call('GET', '/v1/upgrades/U-1003/sites/second')).toMatchObject({ state: 'planned' });
+  expect([await erp.versionOf('production'), await erp.versionOf('second')]).toEqual(['8.3', '8.3']);
+};
+
 test('the first upgrade takes at most 12 forms and commands, and the next release one', {
-  timeout: 900_000,
+  timeout: 1_200_000,
 }, async ({ annotate }) => {
   const world = await openWorld();
   const { visits, steps, call, inboxes } = world;
@@ -152,5 +211,6 @@ test('the first upgrade takes at most 12 forms and commands, and the next releas
   await visits.become('lead');
   await postpone(world, 0);
   await world.expectInstalled('U-1002', '8.3', 141);
+  if (soak) await retryFailedPilot(world);
   expect(world.faults).toEqual([]);
 });

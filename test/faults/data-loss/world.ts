@@ -43,6 +43,7 @@ export const openWorld = async (sites, closing) => {
   const rows = sites.map((id) => ({
     id,
     installed: [{ product: 'mini', version: '1.0.0' }],
+    exclude: { databases: ['*'], accounts: ['site'] },
     ...(id.endsWith('agent')
       ? { target: { kind: 'agent', id } }
       : {

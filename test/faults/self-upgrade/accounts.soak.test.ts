@@ -6,29 +6,12 @@ import { dayAt } from '@perennial/domain/time/china';
 import { addDays } from '@perennial/domain/time/dates';
 import { expect, test } from 'vitest';
 import { buildOf } from './builds.ts';
+import { clientOf } from './client.ts';
 import { startIn } from './start.ts';
 
 const today = dayAt(Date.now());
 const year = Number(today.slice(0, 4));
 const termOf = (first) => ({ from: `${first}-01-01`, to: `${first}-12-31` });
-
-const clientOf =
-  ({ intake, keys }) =>
-  async (method, path, body?) => {
-    const response = await fetch(`${intake}/v1/${path}`, {
-      method,
-      headers: {
-        'Authorization': `Bearer ${keys.lead}`,
-        'Content-Type': 'application/json',
-        'Idempotency-Key': crypto.randomUUID(),
-        'X-Reason': 'test',
-      },
-      body: JSON.stringify(body),
-    });
-    const json = await response.json();
-    expect(response.ok, `${path}: ${JSON.stringify(json)}`).toBe(true);
-    return json;
-  };
 
 /** Each customer has last year's contract for ¥12,000 and this year's for ¥36,000. */
 const customers = {

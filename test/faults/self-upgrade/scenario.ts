@@ -121,6 +121,11 @@ export const runScenario = async ({ plans, start, replace }: Scenario): Promise<
   expect(await people.lead.call('GET', `/v1/upgrades/${upgraded.no}/progress`, z.unknown())).toMatchObject({
     sites: { total: 2, done: 2 },
   });
+  const site = `/v1/upgrades/${upgraded.no}/sites/${places[1]?.id}`;
+  await people.lead.call('POST', `${site}/rollback`, z.unknown(), { reason: 'too slow' });
+  await expect
+    .poll(() => people.lead.call('GET', site, z.unknown()), { timeout: 180_000, interval: 1_000 })
+    .toMatchObject({ state: 'rolled-back', rollback: { verdict: 'passed' } });
   await checkTickets(uri, numbers);
   expect(await compareWithIdeal(old.url, databases.DEMO_ERP_NEW, legacy)).toMatchObject({
     lost: 0,

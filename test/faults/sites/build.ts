@@ -1,4 +1,5 @@
 /** Builds a drawn site on a server of its own, and the product that it runs. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pick } from '@perennial/testkit/random';
@@ -6,6 +7,7 @@ import { expect } from 'vitest';
 import { filesIn, makeFolder } from './common.ts';
 import { versions } from './draw.ts';
 import { discoverTypes, objectsOf, tablesOf } from './generate.ts';
+import { hazards } from './hazards.ts';
 
 /** A step waits while the site has the file `STEP.wait`, and runs the site's script `STEP.fault` once. */
 export const productOf = ({ name, client }, product) => {
@@ -21,6 +23,7 @@ sql 'SELECT udi FROM lot' >/dev/null 2>&1 || sql 'ALTER TABLE lot ADD udi int'`;
     engine: name,
     folders: ['upload'],
     cover: { databases: ['{db}_*'], links: ['*'], files: ['app.conf'] },
+    exclude: { databases: ['legacy'], accounts: ['site'] },
     commands: {
       version: 'cat VERSION',
       drain: { run: step('drain', 'touch closed was-offline'), undo: 'rm -f closed' },
@@ -28,7 +31,6 @@ sql 'SELECT udi FROM lot' >/dev/null 2>&1 || sql 'ALTER TABLE lot ADD udi int'`;
       start: step('start', 'rm -f stopped'),
       install: { run: step('install', 'echo "$PERENNIAL_TO" >VERSION'), timeoutMs: 45_000 },
       migrate: {
-        eachDatabase: true,
         run: step('migrate', migration, '$PERENNIAL_DB_NAME'),
         timeoutMs: 45_000,
       },
@@ -116,8 +118,9 @@ export const buildSite = async (engine, home, drawn, closing) => {
   const own = [...tablesOf(random, types, engine), ...chosen.map(([create]) => create)];
   const databases = await install(server, home, drawn, own);
   await query(urlOf(id), `CREATE USER reader ${engine.password} 'pw'`, 'GRANT SELECT ON lot TO reader');
-  await engine.configure(admin, drawn.settings);
   const folder = join(home, id);
+  await hazards[drawn.hazard]?.(server, id, folder, closing);
+  await engine.configure(admin, drawn.settings);
   const script = fault ? faultScript(random, fault.kind, chosen) : '';
   if (fault) {
     const name = fault.step === 'migrate' ? databases[fault.isSecond ? 1 : 0] : fault.step;

@@ -1,4 +1,4 @@
-/** What a seed decides about a site: its server, settings, client, privileges, reader, fault and agent outage. */
+/** What a seed decides about a site: its server, settings, client, privileges, reader, fault, hazard, TLS mode and agent outage. */
 import { dirname } from 'node:path';
 import { startMariadb } from '@perennial/connectors/testing/mariadb';
 import { startMysql, startOtherMysql } from '@perennial/connectors/testing/mysql';
@@ -6,16 +6,21 @@ import { startPostgres, startSystemPostgres, systemPostgres } from '@perennial/c
 import { ensureProgram } from '@perennial/devstack/programs';
 import { pick, seeded } from '@perennial/testkit/random';
 
+const twoPhase = ['-c', 'max_prepared_transactions=1'];
 const binOf = (key) => async () => dirname(await ensureProgram(key));
 
 /** `clients` are those that the manual supports for the server. `bin` returns the folder of its own. */
 export const versions = {
   'system PostgreSQL': {
-    start: startSystemPostgres,
+    start: () => startSystemPostgres(twoPhase),
     bin: () => systemPostgres,
     clients: ['system PostgreSQL'],
   },
-  'PostgreSQL 18': { start: startPostgres, bin: binOf('postgres'), clients: ['PostgreSQL 18'] },
+  'PostgreSQL 18': {
+    start: () => startPostgres(twoPhase),
+    bin: binOf('postgres'),
+    clients: ['PostgreSQL 18'],
+  },
   'MariaDB': { start: startMariadb, bin: () => '/usr/bin', clients: ['MariaDB'] },
   'MySQL 5.7': {
     start: () => startOtherMysql('oldestMysql'),
@@ -117,6 +122,17 @@ const drawOutage = (random, fault) => {
   return { ...order, outlastsStep: ['install', 'migrate'].includes(order.step) && random() < 0.5 };
 };
 
+const hazardsOf = {
+  postgresql: ['prepared', 'undecided'],
+  mysql: ['prepared', 'undecided', 'definer', 'backup'],
+};
+
+/** The first two work without a certificate. MySQL 8 and newer make one that is signed by nobody. */
+const tlsOf = {
+  postgresql: ['', '?sslmode=disable', '?sslmode=verify-full'],
+  mysql: ['', '?ssl-mode=disabled', '?ssl-mode=REQUIRED', '?ssl-mode=VERIFY_IDENTITY'],
+};
+
 /** A site that `isSound` meets the manual's requirements, so only its `fault` may keep it from being upgraded. */
 export const drawSite = ({ name }, seed) => {
   const random = seeded(seed * 1_000 + name.length);
@@ -129,9 +145,14 @@ export const drawSite = ({ name }, seed) => {
       .map(([setting, [, ...values]]) => [setting, pick(random, values)]),
   );
   const mayHold = random() < 0.5;
-  const reader = random() < 0.1 ? 'administrator' : mayHold || random() < 0.15 ? 'other' : 'own';
+  // Without PROCESS, an account of MySQL cannot tell which of its sessions has a transaction.
+  const harmless = name === 'mysql' ? 'finished' : 'own';
+  const reader = random() < 0.1 ? 'administrator' : mayHold || random() < 0.15 ? 'other' : harmless;
   const fault = random() < 0.5 ? pick(random, faults) : undefined;
-  const mayEndReader = reader === 'own' || (reader === 'other' && mayHold);
+  const mayEndReader = reader === harmless || (reader === 'other' && mayHold);
+  const hazard = random() < 0.25 ? pick(random, hazardsOf[name]) : undefined;
+  const tls = random() < 0.25 ? pick(random, tlsOf[name].slice(1)) : '';
+  const connects = tlsOf[name].indexOf(tls) < 2 || (tls.endsWith('REQUIRED') && /MySQL [89]/.test(server));
   return {
     id: `${name[0]}${seed}x`,
     random,
@@ -142,7 +163,9 @@ export const drawSite = ({ name }, seed) => {
     mayHold,
     reader,
     fault,
+    hazard,
+    tls,
     outage: drawOutage(random, fault),
-    isSound: clients.includes(client) && mayEndReader && !settings.sql_select_limit,
+    isSound: clients.includes(client) && mayEndReader && !settings.sql_select_limit && !hazard && connects,
   };
 };

@@ -82,7 +82,8 @@ export const openPlatform = async ({ home, rows, settings, agents = {} }, closin
         PERENNIAL_KEY: lead.token,
       },
     });
-  const start = async (plan) => {
+  /** The lead accepts what the rehearsal and the site test find at the sites `doubtful`. */
+  const start = async (plan, doubtful = []) => {
     // The rehearsal asks each agent for its database.
     await eventually(() => call('GET', '/v1/agents')).toSatisfy(({ items }) =>
       items.every(({ site, seenAt }) => seenAt || !plan.select?.sites?.includes(site)),
@@ -97,7 +98,18 @@ export const openPlatform = async ({ home, rows, settings, agents = {} }, closin
       return { ...run, blockers: [run, ...items].flatMap(({ blockers }) => blockers) };
     };
     await eventually(progress).toSatisfy(isSettled);
-    expect((await progress()).blockers).toEqual([]);
+    if (doubtful.length > 0 && (await progress()).blockers[0]?.finding === 'site.staging') {
+      await call('POST', `/v1/upgrades/${no}/sites/${plan.rehearsal.site}/accept`, {
+        finding: 'site.staging',
+        reason: 'test',
+      });
+      await eventually(progress).toSatisfy((run) => run.atWork.length === 0 && isSettled(run));
+    }
+    const isDoubtful = ({ finding }) => doubtful.some((id) => finding?.startsWith(`${id}/`));
+    const { blockers } = await progress();
+    expect(blockers.filter((one) => !isDoubtful(one))).toEqual([]);
+    for (const { finding } of blockers)
+      await call('POST', `/v1/upgrades/${no}/accept`, { finding, reason: 'test' });
     await signAll(`${no}.plan.1`, qa, owner);
     const site = (id) => get(`/sites/${id}`);
     const reaches = (id, expected) => eventually(() => site(id)).toMatchObject(expected);

@@ -10,7 +10,6 @@ commands:
   start: rm -f stopped
   install: echo "$PERENNIAL_TO" >VERSION
   migrate:
-    eachDatabase: true
     run: |
       export MYSQL_PWD=$PERENNIAL_DB_PASSWORD
       sql() { mariadb -h "$PERENNIAL_DB_HOST" -P "$PERENNIAL_DB_PORT" -u "$PERENNIAL_DB_USER" "$PERENNIAL_DB_NAME" -e "$1"; }

@@ -199,7 +199,7 @@ describe.skipIf(missing)(titled('the site agent on Windows'), () => {
       url: erp.url,
       deps: noDeps,
       target,
-      agent: { box, protocol: async () => 5 },
+      agent: box,
     };
     expect(await measure(page, probed, { signal })).toMatchObject({ pass: true });
     expect((await measure(lots, probed, { signal, whole: true })).digest.text).toBe(

@@ -63,6 +63,7 @@ test('validation names scripts, live queries and roles that nobody holds', async
   expect(await errorsOf(aManualPlan(where, 'agent'))).toMatchObject([{ path: '/recipe/version/run/role' }]);
   expect(await errorsOf(fleetPlan(where))).toMatchObject([
     { code: 'target', remedy: expect.stringContaining('/recipe/backup/run') },
+    { code: 'mayChange' },
     { path: '/invariants/0/probe', remedy: expect.stringContaining('SQL Server') },
   ]);
 });
@@ -166,7 +167,7 @@ test('people upgrade a site, and every mistake is refused or stays on record', {
 
   const login = await next();
   expect([(await inbox('owen')).length, (await inbox('bo')).length]).toEqual([1, 0]);
-  expect((await say('owen', 'GET', `/v1/upgrades/${no}`)).status).toBe(404);
+  expect((await say('owen', 'GET', `/v1/upgrades/${no}`)).json).toMatchObject({ isPart: true });
   expect((await view('owen')).task.instruction.en).toBe('Please sign in');
   const download = async (as) =>
     (

@@ -204,6 +204,7 @@ fromMariadb(
     );
     await expect(work(old, 0)).rejects.toThrow('this system has moved');
     await run.accept('stock', 'L0.back.listed');
+    await fresh.run("UPDATE stock SET quantity = 2 WHERE lot = '批-0' AND quantity = 0.5");
     await run.say('rollback', { reason: 'the bags are entered by hand' });
     await run.until('the old system in service', ({ outcome }) => outcome === 'rolled-back');
     expect(await old.all()).toEqual({ ...(await fresh.all()), stock: erp.stock });
@@ -211,7 +212,12 @@ fromMariadb(
       kind: 'list-later-writes',
       asks: { ...run.of, query: { table: 'stock', limit: 10 } },
     });
-    expect(listed.writes).toMatchObject([{ row: { lot: '批-0', quantity: '3.00' } }]);
+    expect(listed.writes).toMatchObject([
+      { row: { lot: '批-0', quantity: '3.00' } },
+      // Without a key, an update is the removal of one row and the addition of another.
+      { key: { quantity: '0.50' }, row: null },
+      { row: { quantity: '2.00' } },
+    ]);
     await work(old, 0);
     await Promise.all([old.close(), fresh.close()]);
   },

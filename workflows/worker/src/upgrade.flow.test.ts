@@ -24,6 +24,7 @@ const there = [
   'run snapshot',
   'run install',
   'run schema',
+  'compare',
   'verify 1.1.0',
   'undo drain',
 ];
@@ -74,6 +75,7 @@ test('rehearsed, signed, and upgraded in waves; Temporal shows what a project ma
     'site.copy',
     'undo schema',
     'undo install',
+    'compare',
     'verify 1.0.0',
     'undo drain',
   ]);

@@ -139,10 +139,14 @@ export const cutoverSummary = (facts: MigrationFacts): Summary =>
   summarize(runSummaryMessages, (t, _, locale) => {
     const { no, site, plan, run, policy, cost } = facts;
     const data = dataLines(facts, 'load', locale);
-    const count = plan.tables.filter((table) => listedBecause(plan, table) !== undefined).length;
+    const names = plan.tables.flatMap((table) =>
+      listedBecause(plan, table) === undefined ? [] : table.name,
+    );
+    const count = names.length;
+    const list = listText(count > 10 ? [...names.slice(0, 10), '…'] : names, locale);
     const time = formatDuration(run.terms.reverseWindowMs, locale);
     const reverse =
-      count === 0 ? t('cutover.reverse', { time }) : t('cutover.partialReverse', { time, count });
+      count === 0 ? t('cutover.reverse', { time }) : t('cutover.partialReverse', { time, count, list });
     return {
       ...data,
       changes: [...data.differences, t('cutover.compared'), ...data.changes, ...data.equalTotals],

@@ -18,10 +18,7 @@ export const checkRoute = ({ site, host }: Gateway): { agent: string } | { direc
   site.checkAgent ? { agent: site.checkAgent } : { direct: directSite(addressesOf(site), host) };
 
 /** Serves a plan's probes, and refuses its scripts. */
-export const forUnsignedPlan = (
-  { site, host }: Gateway,
-  plan: Pick<ProbedSite, 'planVersion' | 'env'>,
-): ProbedSite => ({
+export const forUnsignedPlan = ({ site, host }: Gateway, plan: Pick<ProbedSite, 'env'>): ProbedSite => ({
   ...addressesOf(site),
   ...plan,
   target: { ask: () => Promise.reject(new Error(notSigned)) },

@@ -51,7 +51,6 @@ const throughAgent =
     const agent = (await store.agents.find(tenant, id))?.agent;
     if (!agent || agent.revokedAt !== undefined) throw setupFault(msg('link.noAgent', { agent: id }));
     if (Date.now() - (agent.seenAt ?? 0) > offlineMs) throw linkDown(msg('link.agentLost', { agent: id }));
-    if (agent.protocol === 1) throw setupFault(msg('link.oldAgent', { agent: id }));
     const box: AgentBox = {
       give: (task) => store.agentTasks.give(tenant, { agent: id, site: agent.site, worker: workerUrl }, task),
       look: (task) => store.agentTasks.look(tenant, task),

@@ -15,8 +15,8 @@ import { openTarget, type TargetHost, targetHostOf } from '../upgrade/open-targe
 import type { UpgradeTarget } from '../upgrade/ports.ts';
 import { withShellOf } from '../upgrade/strict.ts';
 
-/** What the store knows of an agent. Both are absent until it has polled. */
-export type AgentStatus = { protocol?: number | undefined; seenAt?: number | undefined };
+/** `seenAt` is absent until the agent has polled. */
+export type AgentStatus = { seenAt?: number | undefined };
 
 export type GatewayDeps = {
   connectors: ConnectorHost;
@@ -70,18 +70,12 @@ export const pollingAgent = async (
   { host, agentStatus }: Gateway,
   id: string,
   now: number,
-): Promise<{ box: AgentBox; protocol: number }> => {
-  const { seenAt = 0, protocol = 1 } = await agentStatus(id);
+): Promise<AgentBox> => {
+  const { seenAt = 0 } = await agentStatus(id);
   if (!host.agentBox || now - seenAt > agentSilentMs)
     throw new CodedError(msg('siteTest.agentSilent', { id }));
-  return { box: host.agentBox(id), protocol };
+  return host.agentBox(id);
 };
-
-/** The agent that runs the site's steps, if one does. */
-export const upgradeAgent = ({ site: { target }, host, agentStatus }: Gateway): ProbedSite['agent'] =>
-  target?.kind === 'agent' && host.agentBox
-    ? { box: host.agentBox(target.id), protocol: async () => (await agentStatus(target.id)).protocol ?? 1 }
-    : undefined;
 
 const noTarget = (id: string): UpgradeTarget => {
   const refuse = (): Promise<never> => Promise.reject(new OrderRefused(msg('rollout.noTarget', { id })));
@@ -97,7 +91,7 @@ export const openForPlan = async (
   plan: Pick<ProbedSite, 'planHash' | 'planVersion' | 'env'>,
 ): Promise<SiteAccess> => {
   const { site, host } = gateway;
-  const agent = upgradeAgent(gateway);
+  const agent = site.target?.kind === 'agent' ? host.agentBox?.(site.target.id) : undefined;
   const opened = site.target ? await openTarget(site.target, host) : noTarget(site.id);
   // An agent chooses the shell itself, from the signed plan.
   const target = agent ? opened : withShellOf({ version: plan.planVersion }, opened);

@@ -9,16 +9,12 @@ import { type Gateway, pollingAgent } from './gateway.ts';
 
 type Options = { now: () => number; signal: AbortSignal };
 
-/** The result for an agent that is too old to answer. */
-export const oldAgent: ReachedDatabase = { route: 'scripts', failure: english('data.oldAgent') };
-
 const throughAgent = async (
   gateway: Gateway,
   { now, signal }: Options,
   id: string,
 ): Promise<ReachedDatabase[]> => {
-  const { box, protocol } = await pollingAgent(gateway, id, now());
-  if (protocol < 3) return [oldAgent];
+  const box = await pollingAgent(gateway, id, now());
   const { databases, refused, unavailable } = await askAgent(box, { kind: 'identity' }, { signal });
   if (!databases) throw new Error(refused ?? unavailable);
   return databases;

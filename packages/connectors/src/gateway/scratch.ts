@@ -32,9 +32,9 @@ export const atScratch = async (
   const env = { ...others, ...coverageEnv(coverage) };
   const detached = { ...probed, env, connection: undefined, readOnlyConnection: undefined, isScratch: true };
   if (agent) {
-    const box: AgentBox = { ...agent.box, give: (task) => agent.box.give({ ...task, scratch: upgrade }) };
+    const box: AgentBox = { ...agent, give: (task) => agent.give({ ...task, scratch: upgrade }) };
     const target = agentTarget(box);
-    return { target, coverage, probed: { ...detached, target, agent: { ...agent, box } } };
+    return { target, coverage, probed: { ...detached, target, agent: box } };
   }
   const copy = await openScratchCopy(live, { upgrade, recipe: plan.recipe }, signal);
   const { database } = copy;

@@ -31,8 +31,7 @@ export const unread = (part: SurveyRequest['part'], error: string): SurveyAnswer
 const throughAgent =
   (gateway: Gateway, { now, signal, planHash }: SurveyOptions, id: string): Route =>
   async (request) => {
-    const { box, protocol } = await pollingAgent(gateway, id, now());
-    if (protocol < 5) throw new CodedError(msg('coverage.oldAgent'));
+    const box = await pollingAgent(gateway, id, now());
     const work = {
       kind: 'survey',
       request,

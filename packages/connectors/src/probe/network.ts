@@ -1,4 +1,4 @@
-/** Probes of TCP, certificates and Prometheus. */
+/** Probes of TCP ports and certificates. */
 
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
@@ -7,8 +7,7 @@ import { isAddress } from '@perennial/domain/net/address';
 import type { Probe } from '@perennial/domain/probe/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
 import { GuardedSocket } from '../sql/guarded-socket.ts';
-import { type Finding, numberIn, type ProbeSite } from './port.ts';
-import { queryPrometheus } from './prometheus.ts';
+import type { Finding, ProbeSite } from './port.ts';
 
 type Of<How extends Probe['how']> = Probe & { how: How };
 
@@ -54,15 +53,4 @@ export const probeSocket = async (
   } finally {
     socket.destroy();
   }
-};
-
-/** A query without exactly one number says nothing about the site. */
-export const probePrometheus = async (
-  { query, timeoutMs }: Of<'promql'>,
-  site: ProbeSite,
-): Promise<Finding> => {
-  const { value, ...evidence } = await queryPrometheus(query, site, timeoutMs);
-  return value === undefined
-    ? { outcome: 'refused', ...evidence }
-    : { outcome: 'ok', ...numberIn(value), ...evidence };
 };

@@ -22,8 +22,10 @@ export type ProbeSite = {
   /** Hosts besides that of `url` that may receive the site's secrets. */
   ownHosts?: readonly string[] | undefined;
   database: () => Promise<DatabaseAddress>;
-  /** Used if the role of `database` lacks a privilege that the query needs. */
-  fallbackDatabase?: ProbeSite['database'] | undefined;
+  /** The site's `connection`, where `database` is its read-only one. */
+  primaryDatabase?: ProbeSite['database'] | undefined;
+  /** `primaryDatabase` serves a query for which the role of `database` lacks a privilege. */
+  mayFallBack?: boolean;
   /** Resolves a name that a probe's author chose. Rejects unless the site lists it. */
   secret?: ((name: SecretName) => Promise<string>) | undefined;
   /** Resolves the names in `prometheusAuth`, which is part of the site's own entry. */

@@ -1,14 +1,13 @@
-import type { Measurement } from '@perennial/domain/upgrade/health/rules';
+import type { Probe } from '@perennial/domain/probe/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
 import { fieldOf, readJson } from './json.ts';
-import type { ProbeSite } from './port.ts';
+import { type Finding, numberIn, type ProbeSite } from './port.ts';
 
-/** An instant query. Only one finite number is a measurement: no series, several, or NaN are none. */
-export const queryPrometheus = async (
-  query: string,
+/** An instant query. Anything but one finite number says nothing about the site. */
+export const probePrometheus = async (
+  { query, timeoutMs }: Probe & { how: 'promql' },
   { prometheus: base, prometheusAuth: auth, allow, prometheusSecret: secret }: ProbeSite,
-  timeoutMs?: number,
-): Promise<Measurement> => {
+): Promise<Finding> => {
   if (base === undefined) throw new Error('the site names no Prometheus');
   const url = new URL(`${base.replace(/\/$/, '')}/api/v1/query`);
   url.searchParams.set('query', query);
@@ -19,11 +18,15 @@ export const queryPrometheus = async (
     fieldOf(data, 'resultType') === 'scalar' ? [result] : result.map((series) => fieldOf(series, 'value'));
   if (samples.length !== 1)
     return {
+      outcome: 'refused',
       ...asEvidence(msg('health.series', { count: samples.length })),
     };
   const [sample] = samples;
-  const value: unknown = Array.isArray(sample) ? sample[1] : undefined;
-  return typeof value === 'string' && Number.isFinite(Number(value))
-    ? { value, ...asEvidence(msg('health.prometheus', { value })) }
-    : asEvidence(msg('health.prometheus', { value: String(value) }));
+  const value = String(Array.isArray(sample) ? sample[1] : undefined);
+  const number = numberIn(value);
+  return {
+    outcome: 'value' in number ? 'ok' : 'refused',
+    ...number,
+    ...asEvidence(msg('health.prometheus', { value })),
+  };
 };

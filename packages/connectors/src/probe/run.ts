@@ -6,9 +6,10 @@ import type { Waiting } from '../upgrade/ports.ts';
 import { runCollector } from './collector/run.ts';
 import { probeDisk } from './disk.ts';
 import { probeHttp } from './http.ts';
-import { probePrometheus, probeSocket } from './network.ts';
+import { probeSocket } from './network.ts';
 import { isOutage } from './outage.ts';
 import { type Finding, numberIn, type ProbeSite } from './port.ts';
+import { probePrometheus } from './prometheus.ts';
 import { probeSql, type SqlOptions } from './sql.ts';
 
 export type ProbeOptions = Partial<Waiting> & SqlOptions;

@@ -42,7 +42,8 @@ export const directSite = (
     allow,
     ownHosts,
     database: database(readOnlyConnection ?? connection),
-    fallbackDatabase: mayFallBack && readOnlyConnection && connection ? database(connection) : undefined,
+    mayFallBack,
+    primaryDatabase: readOnlyConnection && connection ? database(connection) : undefined,
     secret: async (name) => {
       // An agent's resolver knows only the secrets in its own file.
       const listed = atAgent ? name : secrets?.[keyOf(name)];

@@ -33,6 +33,8 @@ export type SqlOptions = {
   keepSession?: boolean;
   /** Accepts a role that could write, as tickets and upgrades do. The transaction is still read-only. */
   anyRole?: boolean;
+  /** Must see the latest writes, so a replica does not serve it. */
+  isCurrent?: boolean;
   /** Reads every row, and adds their `digest` to the result. */
   whole?: boolean;
   signal?: AbortSignal;
@@ -52,10 +54,18 @@ export const readerFor = (url: string): typeof postgresReader => {
   throw new CodedError(msg(sqlServer.test(url) ? 'probe.sqlServer' : 'probe.notDatabaseUrl'));
 };
 
+/** Each returns a row on a replica. */
+export const replicaQueries = {
+  postgresql: 'SELECT 1 WHERE pg_is_in_recovery()',
+  mysql: "SELECT 1 FROM DUAL WHERE CONCAT(@@read_only) NOT IN ('0', 'OFF')",
+};
+
+class ReplicaError extends CodedError {}
+
 const runQuery = async (
   { query, maxRows = 1, timeoutMs }: SqlProbe,
   site: ProbeSite,
-  { inputs = [], keepSession: keeps = false, anyRole, whole, signal }: SqlOptions,
+  { inputs = [], keepSession: keeps = false, anyRole, isCurrent, whole, signal }: SqlOptions,
 ): Promise<Finding> => {
   const { url, ...reach } = await site.database();
   const open = readerFor(url);
@@ -92,6 +102,11 @@ const runQuery = async (
   };
   const read = async (): Promise<Finding> => {
     const reader = idle?.reader ?? (await open(url, socket, timeoutMs));
+    if (
+      isCurrent &&
+      (await reader.runOwn(replicaQueries[isMysqlAddress(url) ? 'mysql' : 'postgresql'])).length > 0
+    )
+      throw new ReplicaError(msg('probe.replica'));
     await (anyRole ? reader.requireQuery?.(query) : requireReadOnly(url, reader));
     const { rows, ...rest } = whole ? await scan(reader) : await reader.read(query, inputs, maxRows + 1);
     await (keeps ? reader.finish() : reader.close());
@@ -121,7 +136,8 @@ export const isPermissionDenied = (error: unknown): boolean =>
 
 export const probeSql = (probe: SqlProbe, site: ProbeSite, options: SqlOptions): Promise<Finding> =>
   runQuery(probe, site, options).catch((error: unknown) => {
-    const { fallbackDatabase: database } = site;
-    if (!database || !isPermissionDenied(error)) throw error;
-    return runQuery(probe, { ...site, database }, options);
+    const { primaryDatabase: database, mayFallBack } = site;
+    if (!database || !(error instanceof ReplicaError || (mayFallBack && isPermissionDenied(error))))
+      throw error;
+    return runQuery(probe, { ...site, database }, { ...options, isCurrent: false });
   });

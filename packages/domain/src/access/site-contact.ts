@@ -9,6 +9,7 @@ export const siteContactActions: readonly Action[] = [
   'ticket.read',
   'command:messages',
   'command:accept',
+  'command:rate',
   'command:reopen',
   'command:correct',
   'command:cc',

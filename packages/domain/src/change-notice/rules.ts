@@ -64,3 +64,13 @@ export type NoticeDraft = Omit<
 >;
 
 export type Slot = { siteName: string; startsAt: number };
+
+/** The start that readers are given. Once all of its sites are postponed, the first date no longer holds. */
+export const shownStart = ({
+  earliestStart,
+  sites,
+  slots = [],
+}: Pick<ChangeNotice, 'earliestStart' | 'sites' | 'slots'>): number =>
+  slots.length > 0 && slots.length === sites.length
+    ? Math.min(...slots.map(({ startsAt }) => startsAt))
+    : earliestStart;

@@ -1,12 +1,13 @@
 /** Whether a site can take a release: every reason why not, all at once. */
 
 import { msg } from '@perennial/messages/message';
-import { type BilingualAdvice, bilingualAdvice } from '../input/advice.ts';
+import type { Advice } from '@perennial/messages/plain';
+import { advice } from '../input/advice.ts';
 import { type Release, type ReleaseRef, releaseId, type SiteInventory } from './rules.ts';
 import { compareVersions, isWithin, platformVersion } from './versions.ts';
 
 /** An `error` keeps the site out; a `warning` is for people to weigh. */
-export type CompatibilityFinding = BilingualAdvice & {
+export type CompatibilityFinding = Advice & {
   level: 'error' | 'warning';
   code:
     | 'state'
@@ -21,10 +22,10 @@ export type CompatibilityFinding = BilingualAdvice & {
 
 type Finding = (
   code: CompatibilityFinding['code'],
-  ...words: Parameters<typeof bilingualAdvice>
+  ...words: Parameters<typeof advice>
 ) => CompatibilityFinding;
-const error: Finding = (code, ...words) => ({ level: 'error', code, ...bilingualAdvice(...words) });
-const warning: Finding = (code, ...words) => ({ level: 'warning', code, ...bilingualAdvice(...words) });
+const error: Finding = (code, ...words) => ({ level: 'error', code, ...advice(...words) });
+const warning: Finding = (code, ...words) => ({ level: 'warning', code, ...advice(...words) });
 
 type Check = (release: Release, site: SiteInventory) => CompatibilityFinding[];
 

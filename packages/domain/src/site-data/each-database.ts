@@ -12,5 +12,11 @@ for PERENNIAL_DB_NAME in "\${perennial_names[@]}"; do
   in_database
 done`;
 
+const [head, tail] = ['in_database() ( ', `\n)\n${loop}`];
+
 /** Runs a script once for each database that the site covers, until it fails. The variables name one at a time. */
-export const inEachDatabase = (script: string): string => `in_database() (\n${script}\n)\n${loop}`;
+export const inEachDatabase = (script: string): string => `${head}${script}${tail}`;
+
+/** The script as its author wrote it. */
+export const withoutDatabaseLoop = (script: string): string =>
+  script.startsWith(head) && script.endsWith(tail) ? script.slice(head.length, -tail.length) : script;

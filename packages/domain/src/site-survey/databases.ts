@@ -3,7 +3,9 @@ import type { Cover } from '../site-data/rules.ts';
 import { matches } from '../upgrade/data/names.ts';
 import type { ListedItem, SiteSurvey } from './model.ts';
 
-export type Neighbour = Pick<SiteSurvey, 'site' | 'home' | 'claims'>;
+/** A survey that 0.4.0 stored has no `cover` here, only the claims that followed from it. */
+export type Neighbour = Pick<SiteSurvey, 'site' | 'home' | 'claims' | 'staging' | 'release'> &
+  Partial<Pick<SiteSurvey, 'cover'>>;
 
 type Claimant = { home?: { database: string } | undefined; claims: readonly string[] };
 

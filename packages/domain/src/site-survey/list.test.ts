@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { refusalOfNames } from '../upgrade/agent/covered.ts';
-import { coverageFrom, listOf, mergeExclusions, shownItems } from './list.ts';
+import { coverageFrom, listOf, mergeExclusions, shownItems, undecidedIn } from './list.ts';
 import { continued } from './model.ts';
 import { briefGapLines, reportedCoverage } from './text.ts';
 
@@ -16,8 +16,15 @@ const aSurvey = (more) => ({
   unknown: [],
   ...more,
 });
-const listed = (survey, { cover, exclude, neighbours = [], peers = [], holdsWriters = true } = {}) =>
-  listOf(aSurvey(survey), { cover, exclude: mergeExclusions(exclude), holdsWriters }, { neighbours, peers });
+const listed = (
+  survey,
+  { cover, exclude, neighbours = [], peers = [], holdsWriters = true, commands } = {},
+) =>
+  listOf(
+    aSurvey(survey),
+    { cover, exclude: mergeExclusions(exclude), holdsWriters, commands },
+    { neighbours, peers },
+  );
 const statesIn = ({ items }) => items.map(({ state }) => state).join(' ');
 
 describe('databases', () => {
@@ -146,4 +153,20 @@ test.each([
   const plan = { data: { cover: { databases: ['{db}_*'], files: ['*.conf'] } } };
   const file = { secrets: { DATABASE_URL: 'mysql://a@localhost/erp' }, cover: { databases: ['books'] } };
   expect(refusalOfNames({ kind: 'execute', order: { env } }, plan, file)?.split(' ')[0]).toBe(name);
+});
+
+test.each([
+  [{}, ['erp_002', 'mes_writer@%']],
+  [{ exclude: { databases: ['erp_002'] }, commands: ['me'] }, ['mes_writer@%']],
+  [{ cover: { databases: ['erp_002'] }, commands: ['mes'] }, []],
+  [{ exclude: { databases: ['*'], accounts: ['mes_writer'] } }, []],
+])('with %j, an upgrade waits for a decision on %j', (declared, names) => {
+  const items = [
+    ...named('databases', 'erp', 'erp_002'),
+    { kind: 'accounts', name: 'root@localhost', obstacle: 'serverWide' },
+    { kind: 'accounts', name: 'mes_writer@%', obstacle: 'noPrivilege' },
+    { kind: 'accounts', name: 'edi@%' },
+    { kind: 'jobs', name: 'cron:logrotate', obstacle: 'outsideDatabase' },
+  ];
+  expect(undecidedIn(listed({ items }, declared)).map(({ name }) => name)).toEqual(names);
 });

@@ -13,6 +13,8 @@ export type Declared = {
   /** The product's and the site's. */
   exclude: Required<Exclusions>;
   holdsWriters: boolean;
+  /** The ids in `writers.commands`. */
+  commands?: readonly string[] | undefined;
 };
 
 /** `neighbours` share the site's database server, and `peers` have its release. */
@@ -37,6 +39,10 @@ const isListed = (patterns: readonly string[] | undefined, item: FoundItem): boo
   if (item.kind === 'objects') names.push(objectId(item));
   return patterns?.some((pattern) => names.some((name) => matches(pattern, name))) ?? false;
 };
+
+/** The command `mes` holds the account or job `mes`, and also `mes_writer` and `mes@10.%`. */
+const isHeldBy = (id: string, { name }: FoundItem): boolean =>
+  `${name.toLowerCase().replaceAll(/[^a-z0-9]/g, '-')}-`.startsWith(`${id}-`);
 
 /** What migrations leave in a database: the ledger, change capture and the freeze. Keys and triggers are `table.name`. */
 const perennialObjects = [
@@ -65,7 +71,7 @@ const standardObjects = ({ customer, staging }: SiteSurvey, peers: readonly Site
 
 export const listOf = (
   survey: SiteSurvey,
-  { cover, exclude, holdsWriters }: Declared,
+  { cover, exclude, holdsWriters, commands = [] }: Declared,
   { neighbours, peers }: Surroundings,
 ): SiteList => {
   const { at, home, unknown } = survey;
@@ -78,7 +84,10 @@ export const listOf = (
     if (kind === 'databases') return databaseState({ home, claims }, neighbours, exclude.databases, name);
     if (isListed(exclude[kind], item)) return 'excluded';
     if (kind === 'objects') return 'covered';
-    if (kind === 'accounts' || kind === 'jobs') return holdsWriters && !obstacle ? 'covered' : 'uncovered';
+    if (kind === 'accounts' || kind === 'jobs')
+      return (holdsWriters && !obstacle) || commands.some((id) => isHeldBy(id, item))
+        ? 'covered'
+        : 'uncovered';
     return isListed(cover?.[kind], item) || isListed(survey.cover[kind], item) ? 'covered' : 'uncovered';
   };
   const standards = standardObjects(survey, peers);
@@ -106,6 +115,19 @@ export const listOf = (
 
 export const itemsIn = ({ items }: SiteList, kind: ItemKind, state: ListedItem['state']): SiteList['items'] =>
   items.filter((item) => item.kind === kind && item.state === state);
+
+/** The accounts that a server or its host creates for its administration. */
+const administrators = /^(root|mysql|debian-sys-maint|postgres|rdsadmin|aliyun_root)(@|$)/;
+
+/** What a rollback would miss, and nobody has decided on. Cron jobs are left out: most of them write no data. */
+export const undecidedIn = ({ items }: SiteList): SiteList['items'] =>
+  items.filter(
+    ({ kind, name, state, obstacle }) =>
+      state === 'uncovered' &&
+      (kind === 'databases' ||
+        (kind === 'accounts' && !administrators.test(name)) ||
+        (kind === 'jobs' && obstacle !== 'outsideDatabase')),
+  );
 
 /** A survey lists the site's own database first. */
 export const coverageFrom = (list: SiteList, { accounts, jobs, objects }: Required<Exclusions>): Coverage => {

@@ -1,7 +1,7 @@
 /** A site's list in sentences. A database that was only discovered may be another customer's, so only staff get its name. */
 import { type Message, msg } from '@perennial/messages/message';
 import { shorten } from '../text/rules.ts';
-import { itemsIn } from './list.ts';
+import { itemsIn, undecidedIn } from './list.ts';
 import type { ListedItem, SiteList } from './model.ts';
 import { type ItemKind, itemKinds } from './schema.ts';
 
@@ -40,6 +40,17 @@ export const gapLines = (list: SiteList, reader: Reader): Message[] => [
   }),
   ...unknownLines(list),
 ];
+
+/** The decisions without which a production site is not upgraded. */
+export const decisionLines = (list: SiteList): Message[] => {
+  const { databases, writers } = Object.groupBy(undecidedIn(list), ({ kind }) =>
+    kind === 'databases' ? kind : 'writers',
+  );
+  return [
+    ...(databases ? [msg('coverage.decideDatabases')] : []),
+    ...(writers ? [msg('coverage.decideWriters', { names: namesOf(writers) })] : []),
+  ];
+};
 
 /** For a signer who need not know which privilege is missing. */
 export const briefGapLines = (list: SiteList): Message[] => {

@@ -1,7 +1,9 @@
 /** The parts of an upgrade that only read. In a signed check set, they can be tried before any plan is signed. */
-import type { Probe, SiteCheck } from '../probe/rules.ts';
+
+import type { SiteCheck } from '../probe/rules.ts';
 import { quote } from '../site-data/scripts/bash.ts';
-import type { HealthCheck, Probe as PlanProbe, Recipe, ScriptedPlan } from '../upgrade/plan/rules.ts';
+import { probeOfPlan } from '../upgrade/plan/probe/translate.ts';
+import type { HealthCheck, Recipe, ScriptedPlan } from '../upgrade/plan/rules.ts';
 
 /** Of a plan, or of a product file. */
 export type UpgradeParts = Pick<
@@ -42,25 +44,10 @@ exec bash --norc -eo pipefail -c ${quote(`shopt -s inherit_errexit 2>/dev/null |
 
 const timeoutMs = 40_000;
 
-const siteProbeOf = (probe: PlanProbe): Probe | undefined => {
-  switch (probe.kind) {
-    case 'command':
-      return { how: 'command', script: asPlanRunsIt(probe.run), timeoutMs };
-    case 'sql':
-      return { how: 'sql', query: probe.query, timeoutMs };
-    case 'prometheus':
-      return { how: 'promql', query: probe.query, timeoutMs };
-    case 'http': {
-      const { kind: how, path, expectStatus = 200, ...request } = probe;
-      return { ...request, how, url: `site:${path}`, expectStatus, timeoutMs };
-    }
-    case 'webhook':
-      return undefined;
-  }
-};
-
 /** Returns undefined for a webhook, which does not run at the site. */
 export const siteCheckOf = ({ id, probe: planned }: ReadingCheck): SiteCheck | undefined => {
-  const probe = siteProbeOf(planned);
-  return probe && { id: `product/${id}`, name: `站点测试 Site test: ${id}`, probe };
+  if (planned.kind === 'webhook') return undefined;
+  const probe = { ...probeOfPlan(planned), timeoutMs };
+  if (probe.how === 'command') probe.script = asPlanRunsIt(probe.script);
+  return { id: `product/${id}`, name: `站点测试 Site test: ${id}`, probe };
 };

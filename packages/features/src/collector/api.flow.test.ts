@@ -43,8 +43,7 @@ const work = async () => {
   }
   return count;
 };
-const seen = async (protocol = 5) =>
-  store.agents.seen({ tenant: 'north', id: agent.id }, clock.now, protocol);
+const seen = () => store.agents.seen({ tenant: 'north', id: agent.id }, clock.now);
 const open = async (over = {}) =>
   (await world.as('agent', 'POST', '/v1/tickets', { body: aBody(over) })).json.no;
 const evidence = (no, by = 'agent', method = 'GET', more = '') =>
@@ -89,14 +88,11 @@ test('collectors need the product file, a signature and a current agent, and eac
   const [old, { collectors, ...known }] = await Promise.all(
     [before, after].map(async (set) => JSON.parse((await store.checkSets.get(scope, set.no)).text)),
   );
-  // All that an earlier agent reads is unchanged.
   expect([known, collectors.length]).toEqual([old, 3]);
   const record = await store.approvals.get(scope, after.approval.no);
   expect(JSON.stringify(record.summary)).toContain('个人信息');
   await sign(record);
   expect(await gapNow()).toBe('agentOffline');
-  await seen(4);
-  expect(await gapNow()).toBe('agentOutdated');
   const target = journalTarget(localShell(), { folder: agent.folder, env: {}, secrets: [] });
   agent.serve({ checks: agentChecks({ folder: agent.folder, target, log: () => {} }), waitMs: 100 });
 });

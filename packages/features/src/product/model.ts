@@ -34,7 +34,9 @@ const commands = closed({
   stop: command(closed(timed)),
   start: command(closed(timed)),
   install: command(closed(undoable)).describe('Installs $PERENNIAL_TO'),
-  migrate: command(closed({ ...undoable, eachDatabase: z.boolean().optional() })).optional(),
+  migrate: command(closed(undoable))
+    .optional()
+    .describe('Runs for each covered database, unless it reads $PERENNIAL_DATABASES'),
   drain: closed({ ...undoable, undo: work }).optional(),
   backup: command(closed(timed)).optional(),
   restoreCheck: command(closed(timed)).optional(),

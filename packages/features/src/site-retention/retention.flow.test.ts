@@ -155,11 +155,10 @@ test('an agent removes what has expired, and that upgrade can no longer be rolle
   const rollBack = async (path) =>
     (await world.as('lead', 'POST', `/v1/upgrades/U-1${path}/rollback`, { body: { reason: 'too slow' } }))
       .json.errors[0].code;
-  expect((await cleanUp(30)).problems).toEqual([expect.stringContaining('too old')]);
-  expect(await rollBack('')).toBe('site.newer');
   agent.serve();
   await agent.open().facts({ signal: AbortSignal.timeout(30_000) });
   await cleanUp(undefined);
+  expect(await rollBack('')).toBe('site.newer');
   await world.store.retention.placeHold(world.scopeOf('administrator'), 'dispute');
   await cleanUp(30);
   expect(copies()).toBe(before);

@@ -21,12 +21,13 @@ const call = async (...request) => {
 
 /** Each test has a product of its own, whose name begins its sites' IDs. */
 const aProduct = async (product, sites) => {
-  const define = (install) =>
+  const define = (install, more = {}) =>
     call('POST', 'products', {
       product,
       engine: 'postgresql',
       commands: { version: 'cat VERSION', stop: './stop', start: './start', install },
       monitors: [{ id: 'web', name: 'ERP', probe: { how: 'http', url: 'site:/' } }],
+      ...more,
     });
   const rowOf = ([name, { version = '1.0', ...row }]) => ({
     id: `${product}-${name}`,
@@ -117,6 +118,29 @@ test('the next draft keeps the routine, and nothing that belonged to one release
   expect((await draft('1.2', '?sites=two-c')).plan.select).toEqual({ sites: ['two-c'] });
   const next = await call('POST', 'upgrades', { plan });
   expect((await call('GET', `upgrades/${next.no}/plan`)).plan.recipe.apply[0].run).toBe('./install --new');
+});
+
+test('a site is left out until its second account set is covered, which also settles it for its neighbour', async () => {
+  const { draft, refusal, define } = await aProduct('sets', { stg, a: {}, b: {} });
+  const items = ['a', 'a_002', 'b'].map((name) => ({ kind: 'databases', name }));
+  for (const database of ['a', 'b'])
+    await r.world.store.siteSurveys.put({
+      tenant: r.lead.tenant,
+      site: `sets-${database}`,
+      customer: 'acme',
+      release: 'sets@1.0',
+      at: 1,
+      staging: false,
+      home: { server: 'sets', database },
+      cover: {},
+      // From an earlier product file.
+      claims: database === 'b' ? ['a_002'] : [],
+      items,
+      unknown: [],
+    });
+  expect(await refusal('1.1')).toContain('A rollback would miss a_002');
+  await define('./install', { cover: { databases: ['{db}_0*'] } });
+  expect((await draft('1.1')).plan.select.sites).toEqual(['sets-a', 'sets-b']);
 });
 
 test('a draft never waives the rehearsal by itself', async () => {

@@ -1,3 +1,3 @@
 import { defineFeature } from '@perennial/feature-kit/define';
 
-export const meta = defineFeature({ uses: ['readiness'] });
+export const meta = defineFeature({ uses: ['readiness', 'site-test'] });

@@ -41,7 +41,6 @@ export const answers = {
   folders: list.optional(),
   volatile: list.optional(),
   databases: list.optional(),
-  eachDatabase: z.stringbool({ truthy: ['yes', 'y', '是'], falsy: ['no', 'n', '否'] }),
 
   site: siteRow.shape.name,
   installed: version,

@@ -54,7 +54,7 @@ const sitesTable = (sites: readonly ReportedSite[], empty: string, fmt: UpgradeF
 
 const warningsSection = ({ warnings, planHash }: UpgradeReport, { u, lang }: UpgradeFormatter): Section => {
   const { items = [], total = 0 } = warnings.find((one) => one.planHash === planHash) ?? {};
-  const texts = items.map((warning) => (lang === 'en' ? warning : warning.zh).message);
+  const texts = items.map((warning) => findingIn(lang, warning));
   if (total > items.length) texts.push(u('moreWarnings', { count: total - items.length }));
   return {
     title: u('warnings'),

@@ -13,8 +13,6 @@ export type SiteAgent = {
   revokedAt?: number;
   /** Of its last message that was listened to. */
   seenAt?: number;
-  /** The protocol version of that message; see `agentProtocol`. */
-  protocol?: number;
   /** See `platformHeader`. Agents of earlier releases report none. */
   platform?: string;
   rev: number;
@@ -37,7 +35,7 @@ export interface AgentRepository {
   list(scope: Scope): Promise<SiteAgent[]>;
   /** Scope-free, for whoever judges its messages; `sign` does so with the vendor's key for it. */
   find(tenant: string, id: string): Promise<{ agent: SiteAgent; sign: (text: string) => string } | undefined>;
-  seen(agent: SiteAgent, at: number, protocol?: number, platform?: string): Promise<void>;
+  seen(agent: SiteAgent, at: number, platform?: string): Promise<void>;
 }
 
 export type TaskNews = {

@@ -68,11 +68,8 @@ export const agentRepository = (
         );
       return { agent: agentOf(row), sign };
     },
-    async seen({ tenant, id }, at, protocol = 1, platform = '') {
-      await rows.agents.updateOne(
-        { _id: agentKey(tenant, id) },
-        { $set: { seenAt: at, protocol, platform } },
-      );
+    async seen({ tenant, id }, at, platform = '') {
+      await rows.agents.updateOne({ _id: agentKey(tenant, id) }, { $set: { seenAt: at, platform } });
     },
   };
 };

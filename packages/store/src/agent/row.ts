@@ -9,7 +9,6 @@ export type AgentRow = {
   /** The vendor's private key towards it, wrapped. */
   wrapped: string;
   seenAt?: number;
-  protocol?: number;
   platform?: string;
 };
 
@@ -34,8 +33,8 @@ export type AgentTaskRow = {
 
 export const agentKey = (tenant: string, id: string): string => `${tenant}/${id}`;
 
-export const agentOf = ({ agent, seenAt, protocol = 1, platform }: AgentRow): SiteAgent => ({
+export const agentOf = ({ agent, seenAt, platform }: AgentRow): SiteAgent => ({
   ...agent,
-  ...(seenAt === undefined ? {} : { seenAt, protocol }),
+  ...(seenAt === undefined ? {} : { seenAt }),
   ...(platform && { platform }),
 });

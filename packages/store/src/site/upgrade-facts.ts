@@ -25,11 +25,9 @@ const knownSites = async (store: Sources, scope: Scope, now: number): Promise<Kn
     siteSchedules(store, scope),
     store.agents.list(scope),
   ]);
-  const withoutProbes = new Set(agents.filter(({ protocol }) => protocol === 1).map(({ id }) => id));
   const onWindows = new Set(agents.filter(({ platform }) => platform === 'win32').map(({ id }) => id));
   const hasDatabase = ({ readOnlyConnection, connection, target }: Site): boolean =>
-    (readOnlyConnection ?? connection) !== undefined ||
-    (target?.kind === 'agent' && !withoutProbes.has(target.id));
+    (readOnlyConnection ?? connection) !== undefined || target?.kind === 'agent';
   return sites.map((site) => ({
     id: site.id,
     name: site.name,

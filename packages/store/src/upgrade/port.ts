@@ -39,6 +39,8 @@ export type UpgradeFilter = {
   state?: UpgradeState;
   open?: boolean;
   release?: ReleaseRef;
+  /** A customer also gets those that it shares with others. The caller must reduce them to its part. */
+  withShared?: true;
   limit: number;
   cursor?: string;
 };

@@ -78,14 +78,19 @@ export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRep
       const own = row && (customer === undefined || row.customer === customer);
       return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
     },
-    async list(scope, { state, open, release, limit, cursor }) {
+    async list(scope, { state, open, release, withShared, limit, cursor }) {
       const own = reach(scope, 'upgrade.read');
       if (!own) return { items: [] };
+      const shared =
+        withShared && scope.customer !== undefined
+          ? await rows.siteUpgrades.distinct('upgrade', { ...own, wave: { $gt: 0 } })
+          : [];
+      const ids = shared.map((no) => upgradeKey(scope.tenant, no));
       const before = textCursor(cursor);
       const { position } = { position: {}, ...inPeriod(scope, 'position', positionAt) };
       return readPage(rows.upgrades, {
         filter: {
-          ...own,
+          ...(ids.length > 0 ? { tenant: scope.tenant, $or: [own, { _id: { $in: ids } }] } : own),
           ...(open === undefined ? {} : { open }),
           ...(state === undefined ? {} : { state }),
           ...(release === undefined ? {} : { release: releaseId(release) }),

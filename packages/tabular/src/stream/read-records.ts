@@ -2,6 +2,8 @@ import type { FileHandle } from 'node:fs/promises';
 import { more, type RecordFault, type RecordScanner } from './record-scanner.ts';
 
 const blockBytes = 512 * 1024;
+/** Many callers want only the first lines. */
+const firstBlockBytes = 16 * 1024;
 
 /** Whole records in one piece of the file. */
 export type RecordBlock = {
@@ -78,7 +80,7 @@ export async function* readRecords(
 ): AsyncGenerator<RecordBlock> {
   let rest: Buffer = Buffer.alloc(0);
   let read = range.from;
-  let wanted = blockBytes;
+  let wanted = firstBlockBytes;
   while (read < range.to || rest.length > 0) {
     signal?.throwIfAborted();
     const next = Buffer.allocUnsafe(Math.min(wanted, range.to - read));

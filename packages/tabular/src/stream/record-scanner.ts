@@ -27,6 +27,8 @@ export class RecordScanner {
   readonly #terminator: readonly number[] | undefined;
   readonly #quote: number;
   readonly #limit: number;
+  /** 1 for each byte that cannot end a field or begin a character whose later bytes could. */
+  readonly #ordinary = new Uint8Array(256);
   /**
    * Opening quotes from which an earlier scan ran on to `to` without closing its last quote. The lines after that
    * record's first can lead to them too, and would each be scanned to the end again.
@@ -41,6 +43,9 @@ export class RecordScanner {
     this.#terminator = terminator === autoTerminator ? undefined : unitsOf(terminator);
     this.#quote = quote === undefined ? -1 : (unitsOf(quote)[0] ?? -1);
     this.#limit = limit;
+    if (this.#unit === 1) this.#ordinary.fill(1, 0, this.#wide ? 0x81 : 256);
+    for (const units of [this.#separator, this.#terminator ?? [], [lineFeed], [carriageReturn]])
+      this.#ordinary[units[0] ?? 0] = 0;
   }
 
   /** Where the record that begins at `from` ends, its terminator included, or `more`. `final`: nothing comes behind `to`. */
@@ -67,6 +72,7 @@ export class RecordScanner {
     this.fault = undefined;
     const unit = this.#unit;
     const first = this.#separator[0];
+    const ordinary = this.#ordinary;
     let at = from;
     for (;;) {
       const start = at;
@@ -85,6 +91,7 @@ export class RecordScanner {
         continue;
       }
       for (;;) {
+        while (at < to && ordinary[bytes[at] ?? 0] === 1) at += 1;
         if (at + unit > to) {
           if (!final) return more;
           this.#add(start, to, false);

@@ -58,6 +58,8 @@ export const exempt: { readonly [name in Collection]?: string } = {
   audit: 'the trail itself',
 };
 
+const completed = ['record.attachmentNames', 'record.lastWriter', 'record.sources'];
+
 /** Fields that may change without an audit event, where a collection's other ones may not. */
 export const exemptFields: { readonly [name in Collection]?: { fields: readonly string[]; why: string } } = {
   healthChecks: { fields: ['dueAt'], why: 'the lease of its job, which is not part of the record' },
@@ -111,12 +113,13 @@ export const exemptFields: { readonly [name in Collection]?: { fields: readonly 
   },
   sourceUploads: { fields: ['file.received'], why: 'progress between the events of its start and its end' },
   sealKeys: { fields: ['signedSize'], why: 'a lock against signing during a rotation' },
-  agents: { fields: ['seenAt', 'protocol', 'platform'], why: 'as sessions' },
+  agents: { fields: ['seenAt', 'platform'], why: 'as sessions' },
   sessions: { fields: ['seenAt'], why: 'when somebody was last there decides nothing that is recorded' },
   tickets: {
-    fields: ['position', 'promises'],
-    why: 'where live boards go on reading, set again right after the commit; and what follows from the clocks',
+    fields: ['position', 'promises', ...completed],
+    why: 'where live boards go on reading, set again right after the commit; and what follows from the clocks or the timeline',
   },
+  archive: { fields: ['position', ...completed], why: 'as tickets' },
 };
 
 /**

@@ -104,11 +104,12 @@ export const prove = async (
   run: OpenRun,
   { inService, deep, ...of }: Jobs['prove']['asks'] & { tenant: string },
 ): Promise<Proof> => {
-  const isMirrored = run.plan.target.kind === 'mysql';
-  const hasRows = !isMirrored || (await mirrorState(run.target)).stage !== 'cleared';
+  const mirror = run.plan.target.kind === 'mysql' ? await mirrorState(run.target) : undefined;
+  // A staging database that was lost has no tables. The delivery's proof says so.
+  const hasRows = !mirror || (mirror.stage !== 'cleared' && mirror.tables.length > 0);
   const proofs = [
     ...(hasRows ? [await (inService ? proveSealed(run, inService.ended) : proveLoad(run))] : []),
-    ...(isMirrored ? [await proveDelivery(deps, run, { ...of, deep })] : []),
+    ...(mirror ? [await proveDelivery(deps, run, { ...of, deep })] : []),
   ];
   const [results, measured] = [proofs.flatMap((one) => one.results), proofs.flatMap((one) => one.measured)];
   const { results: covered, coverage } = await proveCoverage(deps, run, { ...of, inService, deep });

@@ -18,7 +18,7 @@ import { openSource } from '@perennial/connectors/database/open-source';
 import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
 import { evidenceOf } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { asEvidence, msg } from '@perennial/messages/message';
+import { asEvidence, msg, sentences } from '@perennial/messages/message';
 import { advanceSource } from './counters.ts';
 import type { StepDeps } from './deps.ts';
 import { freezeLimitMs } from './freeze-limit.ts';
@@ -61,7 +61,9 @@ const unreplicatedChecks = async (run: OpenRun, late: boolean): Promise<Check[]>
             id: `back.${state}`,
             table: name,
             verdict: 'failed',
-            ...asEvidence(msg('run.writesStay', { rows, why: why[state] })),
+            ...asEvidence(
+              sentences(msg('run.writesStay', { rows, why: why[state] }), msg('run.laterWritesStay')),
+            ),
           },
         ],
   );

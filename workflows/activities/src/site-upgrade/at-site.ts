@@ -58,14 +58,11 @@ const checkReachable = (target: UpgradeTarget, signal: AbortSignal): Promise<unk
     if (signal.aborted || error instanceof SiteUnavailable) throw error;
   });
 
-const inScratchCopy = async (live: OpenSite, upgrade: string): Promise<OpenSite> => {
-  const { probed, target, signal } = live;
-  const isTooOld = async (): Promise<boolean> => (await probed.agent?.protocol()) === 1;
-  // An agent's protocol is known once it has answered.
-  if (await isTooOld()) await target.facts({ signal });
-  if (await isTooOld()) throw permanentFailure(msg('siteTest.agentOld'), 'agent');
-  return { ...live, production: probed, ...(await atScratch(live, upgrade)) };
-};
+const inScratchCopy = async (live: OpenSite, upgrade: string): Promise<OpenSite> => ({
+  ...live,
+  production: live.probed,
+  ...(await atScratch(live, upgrade)),
+});
 
 /**
  * Opens a site for one activity and always closes it. `mayBegin` rejects while the site must not be touched.

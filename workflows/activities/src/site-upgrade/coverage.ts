@@ -2,6 +2,7 @@
 
 import type { Site } from '@perennial/domain/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { undecidedIn } from '@perennial/domain/site-survey/list';
 import type { FixedCoverage } from '@perennial/domain/site-survey/model';
 import { isSurveyed } from '@perennial/domain/site-survey/plan';
 import type { ScriptedPlan } from '@perennial/domain/upgrade/plan/rules';
@@ -62,6 +63,8 @@ export const coverageObservation = ({ plan, registered }: Place, fixed: FixedCov
   return {
     id: 'site.survey',
     verdict,
+    // Accepting would decide nothing for the site's next upgrade.
+    ...(!registered.staging && undecidedIn(list).length > 0 && { isBinding: true }),
     ...(verdict === 'passed' && result.outcome === 'warning' && { warning: true }),
     ...asEvidence(evidenceIn(result)),
     ...toField('summary', clipLines(evidenceIn(result))),

@@ -180,8 +180,12 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       expect(loss.unknown.join()).toContain('Only these databases are rolled back: erp. The survey failed');
     });
 
-    test('a row that a second account writes during a failing upgrade is in the named copy', async () => {
-      const site = await openSite(plan, { row, secrets });
+    test('a second account stops the pre-flight until it is excluded, and then what it writes during a failing upgrade is in the named copy', async () => {
+      const exclude = { databases: ['*'], accounts: ['*'], jobs: ['*'] };
+      expect((await (await openSite(plan, { row, secrets })).call('preflight')).results).toContainEqual(
+        expect.objectContaining({ id: 'site.survey', verdict: 'failed', isBinding: true }),
+      );
+      const site = await openSite(plan, { row: { ...row, exclude }, secrets });
       const { port } = new URL(database.url);
       const client = (user, password, name) =>
         isPostgres
@@ -235,7 +239,10 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
           'GRANT GRANT OPTION ON erp.* TO erp; GRANT SELECT ON mysql.* TO erp; GRANT PROCESS, CONNECTION ADMIN ON *.* TO erp',
         );
       const steps = holdSteps({ builtIn: true }, engine, 'migrate "$DATABASE_URL"');
-      const site = await openSite({ ...plan, writers: { endSessions: true, steps } }, { row, secrets });
+      const site = await openSite(
+        { ...plan, writers: { builtIn: true, endSessions: true, steps } },
+        { row: { ...row, exclude: { databases: ['*'], accounts: ['site'] } }, secrets },
+      );
       const { port } = new URL(database.url);
       const client = isPostgres
         ? `psql -X postgres://mes:writes@127.0.0.1:${port}/erp -c`
@@ -390,19 +397,9 @@ describe('with a vendor’s own steps', () => {
     return { ...site, ...state, data: readFileSync(file, 'utf8') };
   };
 
-  test('a backup to a fixed name is not run again', async () => {
-    const { record, data, call } = await upgradeWith('cp upload/data backup-1; echo backup=backup-1');
-    expect([record.outcome, data]).toEqual(['rolled-back', 'good']);
-    expect(record.safetyCopies).toEqual([
-      {
-        at: expect.any(Number),
-        caveats: [expect.stringContaining('No safety copy was possible')],
-        messages: [expect.objectContaining({ messageCode: 'copy.impossible' })],
-      },
-    ]);
-    expect((await call('saveCopy', { holdsSignedLoss: true })).results).toMatchObject([
-      { verdict: 'failed' },
-    ]);
+  test('a backup to a fixed name is not run again, and the restore waits for a decision', async () => {
+    const { record, data } = await upgradeWith('cp upload/data backup-1; echo backup=backup-1');
+    expect([record.blockers, data]).toMatchObject([[{ finding: 'site.copy', waivable: true }], 'later']);
   });
 
   test('the loss of an unfinished upgrade is counted from its snapshot', async () => {

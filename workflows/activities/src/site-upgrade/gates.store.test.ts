@@ -27,6 +27,7 @@ const tenant = freshName('north');
 const scope: Scope = { tenant, actor: systemActor, requestId: 'test' };
 const says = (file: string) => ({ kind: 'command', run: `cat ${file}` }) as const;
 const plan: UpgradePlan = aPlan({
+  version: 1,
   preflight: { freeBytes: 1 },
   recipe: {
     ...aPlan().recipe,
@@ -182,7 +183,6 @@ test.each([
     invariant({ kind: 'command', run: './absent' }),
     ['site.invariant.stock failed'],
   ],
-  [1, 'an invariant that needs the drain', invariant(says('closed')), []],
   [2, 'an invariant that fails', invariant(says('closed')), ['site.invariant.stock failed']],
   [2, 'a syntax error', recipeWith('backup', 'if true'), ['site.syntax failed']],
   [2, 'a missing prerequisite', recipeWith('prerequisites', 'false'), ['site.prerequisites failed']],

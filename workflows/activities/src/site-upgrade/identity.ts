@@ -23,14 +23,14 @@ const checkOf = (deps: SiteDeps, { record, registered, signal, leftMs }: OpenSit
 /** Nobody can accept a rehearsal in a production database. */
 export const stagingIsSeparate = async (deps: SiteDeps, site: OpenSite): Promise<Observation[]> => {
   const began = Date.now();
-  const { record, plan } = site;
+  const { record } = site;
   const result =
     record.wave === 0 && !copiedSite(record.site) && (await checkNotProduction(checkOf(deps, site)));
   if (!result) return [];
   const { outcome, ...evidence } = result;
   const seen = { id: 'site.staging', ...evidence, tookMs: Date.now() - began };
   if (outcome === 'failed') return [{ ...seen, verdict: 'failed', isBinding: true }];
-  if (outcome === 'notTried' && plan.version > 1) return [{ ...seen, verdict: 'inconclusive' }];
+  if (outcome === 'notTried') return [{ ...seen, verdict: 'inconclusive' }];
   return [{ ...seen, verdict: 'passed', ...(outcome !== 'passed' && { warning: true }) }];
 };
 

@@ -142,10 +142,6 @@ describe('of a command', () => {
     expect((await change(site(), long('a'), long('b'))).verdict).toBe('failed');
   });
 
-  test('an earlier agent, which returns only the end, measures nothing', async () => {
-    expect(await measured(site({ agent: { protocol: async () => 1 } }), long('a'))).toEqual({});
-  });
-
   test('the end that an earlier release recorded is compared as such', async () => {
     const before = { stock: `sha256:${hash('sha256', '0'.repeat(4_000))}` };
     expect(await compared(site(), command('printf %05000d 0'), before)).toMatchObject({

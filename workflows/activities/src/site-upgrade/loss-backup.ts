@@ -39,11 +39,8 @@ const backupsAt = async (
   return { first: lastBackup(site, evidence.slice(0, installed + 1)), last: lastBackup(site, evidence) };
 };
 
-const copy = async (site: OpenSite, key: string, restoreKey?: string): Promise<string | undefined> => {
-  const isOldAgent = (await site.probed.agent?.protocol()) === 1;
-  if (isOldAgent) return undefined;
-  return (await callTool(site, { tool: 'keepBackup', key, restoreKey, timeoutMs: site.leftMs() })).keepBackup;
-};
+const copy = async (site: OpenSite, key: string, restoreKey?: string): Promise<string | undefined> =>
+  (await callTool(site, { tool: 'keepBackup', key, restoreKey, timeoutMs: site.leftMs() })).keepBackup;
 
 export const protectFirstBackup = async (deps: SiteDeps, site: OpenSite): Promise<void> => {
   const { first } = await backupsAt(deps, site);

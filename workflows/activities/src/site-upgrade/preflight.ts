@@ -11,13 +11,14 @@ import { asEvidence, type Coded, evidenceIn, msg } from '@perennial/messages/mes
 import { everyItem } from '@perennial/store/every-item';
 import { atSite, withCoverage } from './at-site.ts';
 import { checkVersion, measuredIn, runHealthChecks } from './checks.ts';
+import { copyReadiness } from './copy-readiness.ts';
 import { coverageObservation, fixCoverage } from './coverage.ts';
 import { deliverAll } from './deliver.ts';
 import type { SiteDeps } from './deps.ts';
 import { connectionsAgree, stagingIsSeparate } from './identity.ts';
 import { type Observation, recordObservations } from './observations.ts';
 import { olderStepsAreExact } from './older-steps.ts';
-import { outdatedAgent, testBeforeDowntime } from './site-test.ts';
+import { testBeforeDowntime } from './site-test.ts';
 import { SiteTaken } from './stall.ts';
 
 const space = (freeBytes: number | undefined, wanted: number | undefined): Observation[] => {
@@ -116,9 +117,8 @@ export const preflight =
       of,
       async (opened) => {
         const { plan, record } = opened;
-        const outdated = await outdatedAgent(opened);
         // Before any of the plan's commands, which nobody has signed at the time of a rehearsal.
-        const first = outdated ? [outdated] : await stagingIsSeparate(deps, opened);
+        const first = await stagingIsSeparate(deps, opened);
         if (first.some(({ isBinding }) => isBinding))
           return { ...(await recordObservations(deps, of, 'pre-flight', first)), measured: {} };
         const fixed =
@@ -140,6 +140,7 @@ export const preflight =
           ...(await connectionsAgree(deps, site)),
           ...(fixed ? [coverageObservation(site, fixed)] : []),
           ...(copiedSite(record.site) ? [] : await olderStepsAreExact(site)),
+          ...(await copyReadiness(deps, site)),
           ...health,
           ...(await testBeforeDowntime(site)),
         ];

@@ -94,10 +94,9 @@ export const readSchema = async (
   const pages: ObjectList[] = [];
   let after: string | undefined;
   do {
-    // `withoutRows` spares the database if an older agent ignores `objects`.
     const request = { database, objects: true, withoutRows: true, keys: [], after, timeoutMs: site.leftMs() };
     const { tables: page } = await callTool(site, { tool: 'tables', ...request, removed });
-    if (!page?.schema) throw new CodedError(msg(page ? 'data.oldAgent' : 'siteTest.noDatabase'));
+    if (!page?.schema) throw new CodedError(msg('siteTest.noDatabase'));
     pages.push(page.schema);
     after = page.next;
   } while (after !== undefined);

@@ -8,6 +8,7 @@ import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import { inParts, joined } from '@perennial/domain/flow/parts/rules';
 import { nextWindow } from '@perennial/domain/freeze/windows';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { heldStep } from '@perennial/domain/upgrade/loss/rules';
 import { stepTitles } from '@perennial/domain/upgrade/manual/describe';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { copiedSite, rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
@@ -105,6 +106,12 @@ const isNewsForStaff = ({ kind, data }: SiteEvent, record: SiteUpgrade): boolean
     ? kind === 'blocked' || data.step === interruptedStep
     : isNotifiedSiteEvent(kind) && (record.wave > 0 || kind !== 'done');
 
+/** A failed check waits for nobody while its rollback's loss is counted. The result of the count is the news. */
+const awaitsCount = ({ kind, data, at }: SiteEvent, events: readonly SiteEvent[]): boolean =>
+  kind === 'blocked' &&
+  data.step !== heldStep &&
+  events.some((one) => one.kind === 'rollback-held' && one.at === at);
+
 /** Writes a site's read model, events and notifications. Retried through a store outage. */
 const projectSite =
   (deps: SiteRecordDeps): SiteRecordActivities['projectSite'] =>
@@ -113,7 +120,8 @@ const projectSite =
     const { store, origin, now } = deps;
     const { tenant, customer, upgrade, workflow } = record;
     const alerts = events.filter(isUrgentSiteEvent);
-    const notified = events
+    const news = events.filter((event) => !awaitsCount(event, events));
+    const notified = news
       .filter((event) => !isUrgentSiteEvent(event))
       .filter((event) => isNewsForStaff(event, record));
     const scope = { tenant, actor: systemActor, requestId: upgrade };
@@ -134,7 +142,7 @@ const projectSite =
       ...(await deliveriesOf(alerts, true)),
       ...(await taskMail(store, record, events, now())),
       ...(await fixMail(store, record, events, now())),
-      ...(await customerMail(store, record, events, now())),
+      ...(await customerMail(store, record, news, now())),
     ];
     await store.siteUpgrades.flush({ ...origin(), record, events, deliveries });
     if (record.wave > 0 && record.outcome !== undefined) await refreshSite(store, record);

@@ -7,7 +7,7 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { warningLines } from '@perennial/domain/upgrade/check/rehearsal-warnings';
 import { recipeSteps } from '@perennial/domain/upgrade/plan/steps';
 import { writersIn } from '@perennial/domain/upgrade/writer-hold/output';
-import { asEvidence, msg, multiline, type Text, toField } from '@perennial/messages/message';
+import { asEvidence, msg, multiline, sentences, type Text, toField } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
 import { atSite, type OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
@@ -111,7 +111,14 @@ export const runStep =
       const outcome = of.savesLoss
         ? failOnErrorOutput(site.plan, await protectFirstBackup(deps, site).then(execute, failIfRefused))
         : await execute();
-      const seen = observationOf(id, outcome, await fullDisk(site, outcome));
+      const isFailedStart =
+        direction === 'undo' && step === site.plan.recipe.stop && outcome.result === 'failed';
+      const cause =
+        (await fullDisk(site, outcome)) ??
+        (isFailedStart
+          ? sentences(msg('step.startFailed'), outcomeTexts.failed(outcome.exitCode))
+          : undefined);
+      const seen = observationOf(id, outcome, cause);
       const answer = await recordObservations(deps, of, `${direction} ${id}`, [seen]);
       const { writers } = writersIn(outcome.output);
       return { ...answer, ...(writers.length > 0 && { writers }) };

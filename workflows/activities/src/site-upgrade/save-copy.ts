@@ -15,6 +15,7 @@ import {
   readsCopyEnv,
 } from '@perennial/domain/upgrade/safety-copy/method';
 import { copyCheck } from '@perennial/domain/upgrade/safety-copy/rules';
+import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import {
   asEvidence,
   asText,
@@ -45,7 +46,10 @@ const warningsIn = (output: string): string[] => {
   return all.length > maxWarnings ? [...all.slice(0, maxWarnings), '…'] : all;
 };
 
-const earlierBackups = async ({ store }: SiteDeps, { plan, record }: OpenSite): Promise<EarlierBackup[]> =>
+export const earlierBackups = async (
+  { store }: SiteDeps,
+  { plan, record }: Pick<OpenSite, 'plan' | 'record'>,
+): Promise<EarlierBackup[]> =>
   (await store.siteUpgrades.evidence(record)).flatMap(({ what, attempt, results: [result] }) =>
     what === `run ${plan.recipe.backup.id}` && result?.verdict === 'passed'
       ? { attempt, location: printedLocation(result.evidence) }
@@ -56,8 +60,9 @@ const failure = (evidence: Text): Result => ({
   seen: { id: copyCheck, verdict: 'failed', ...asEvidence(evidence), tookMs: 0 },
 });
 
-const withoutCopy = ({ id: step }: Step, { holdsSignedLoss }: CopyRequest): Result => {
-  if (holdsSignedLoss) return failure(msg('copy.makeManually', { step }));
+/** A staging site has no data that must be kept. */
+const withoutCopy = ({ id: step }: Step, { wave }: SiteUpgrade): Result => {
+  if (wave > 0) return failure(msg('copy.makeManually', { step }));
   const evidence = msg('copy.impossible', { step });
   return {
     seen: { id: copyCheck, verdict: 'passed', warning: true, ...asEvidence(evidence), tookMs: 0 },
@@ -86,7 +91,7 @@ const copyAt = async (deps: SiteDeps, site: OpenSite, of: CopyRequest): Promise<
   const { backup, restoreCheck } = site.plan.recipe;
   const earlier = await earlierBackups(deps, site);
   const method = copyMethodOf(site.plan, of.upgrade, earlier);
-  if (!method) return withoutCopy(backup, of);
+  if (!method) return withoutCopy(backup, site.record);
   // First, so that the restore follows the copy at once.
   const changes = await changesInWindow(deps, site);
   const seen = await runForCopy(deps, site, of, method);
@@ -128,7 +133,7 @@ export const withCopyOutlook = async (deps: SiteDeps, site: OpenSite, loss: Loss
     return withLines(loss, 'warnings', [msg('copy.willPause', { step: backup.id })]);
   if (!prerequisites || !readsCopyEnv(prerequisites)) return loss;
   const { value, ...measured } = await measureCommand(
-    { kind: 'command', run: prerequisites.run, timeoutMs: prerequisites.timeoutMs },
+    { script: prerequisites.run, timeoutMs: prerequisites.timeoutMs },
     { ...probed, env: { ...probed.env, ...copyEnv } },
     { signal },
   );

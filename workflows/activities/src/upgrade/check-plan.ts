@@ -31,7 +31,7 @@ export const revalidatePlan = async (
       ? await testSites(testSite, tenant, plan, pending)
       : undefined;
   const lists = tested ? await siteLists(store, scope, plan, pending) : [];
-  found.push(...(tested?.warnings ?? []), ...lists.flatMap((list) => listWarnings(plan, list)));
+  found.push(...(tested?.warnings ?? []), ...lists.flatMap(listWarnings));
   const { warnings: rehearsed, ...drafted } = await rehearsalNotes(store, { scope, record });
   const warnings = warningsOf([...rehearsed, ...found], { planHash, at: facts.now });
   await store.upgrades.noteWarnings({ tenant, no }, { ...warnings, ...drafted });

@@ -1,13 +1,11 @@
 /** What the signers of a plan learn from its sites' surveys. */
 
 import type { Scope } from '@perennial/domain/scope/rules';
-import { itemsIn } from '@perennial/domain/site-survey/list';
 import type { NamedList } from '@perennial/domain/site-survey/model';
 import { isSurveyed } from '@perennial/domain/site-survey/plan';
 import { gapLines, protectionLines } from '@perennial/domain/site-survey/text';
 import type { PlanFinding } from '@perennial/domain/upgrade/check/facts';
 import { warning } from '@perennial/domain/upgrade/check/find';
-import { isInstruction } from '@perennial/domain/upgrade/manual/rules';
 import { scriptedPlan } from '@perennial/domain/upgrade/manual/scripted';
 import { isScriptless } from '@perennial/domain/upgrade/manual/scriptless';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
@@ -33,26 +31,13 @@ export const siteLists = async (
   return lists.flat();
 };
 
-export const listWarnings = (
-  { recipe: { migrate } }: UpgradePlan,
-  { site, list }: NamedList,
-): PlanFinding[] => {
-  const count = itemsIn(list, 'databases', 'covered').length;
-  const runsOnce =
-    count > 1 &&
-    migrate.length > 0 &&
-    !migrate.some(({ run }) => isInstruction(run) || run.includes('PERENNIAL_DATABASES'));
+export const listWarnings = ({ site, list }: NamedList): PlanFinding[] => {
   const warn = (code: string, lines: Message[], remedy: Message): PlanFinding[] =>
     lines.length > 0
       ? [warning('/select', code, msg('coverage.at', { site, finding: sentences(...lines) }), remedy)]
       : [];
   return [
     ...warn('uncovered', gapLines(list, 'customer'), msg('coverage.decide')),
-    ...warn(
-      'migratesOnce',
-      runsOnce ? [msg('coverage.migratesOnce', { count })] : [],
-      msg('coverage.migrateEach'),
-    ),
     ...warn('protected', protectionLines(list), msg('coverage.check')),
   ];
 };

@@ -4,9 +4,9 @@ import type { PlanFinding } from '@perennial/domain/upgrade/check/facts';
 import { warning } from '@perennial/domain/upgrade/check/find';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { TestForPlan } from '@perennial/features/background';
-import { evidenceIn, msg } from '@perennial/messages/message';
+import { evidenceIn, type Message, msg, type Text } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
-import { clippedEvidence } from '../flow/capped.ts';
+import { clipLines, clippedEvidence, maxEvidenceLength } from '../flow/capped.ts';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 
 const sitesAtOnce = 10;
@@ -30,7 +30,7 @@ export const notTriedWarnings = (items: readonly { id: string; site: string }[])
   });
 };
 
-/** Signers see every failure as a warning. It also blocks a version 2 plan until it is fixed or accepted. */
+/** Signers see every failure as a warning. It also blocks the plan until it is fixed or accepted. */
 export const testSites = (
   testSite: TestForPlan,
   tenant: string,
@@ -44,21 +44,26 @@ export const testSites = (
     );
     signal.throwIfAborted();
     const { failed = [], notTried = [] } = Object.groupBy(tests.flat(), ({ outcome }) => outcome);
-    const failures = failed.map(({ site, id, ...item }) => ({
-      id: `${site}/${id}`,
-      problem: msg('siteTest.failedAt', { site, id, evidence: evidenceIn(item) }),
-    }));
+    const failures = failed.map(({ site, id, ...item }) => {
+      const problem = (evidence: Text): Message => msg('siteTest.failedAt', { site, id, evidence });
+      const room = maxEvidenceLength - problem({ message: '' }).message.length - 1;
+      return {
+        id: `${site}/${id}`,
+        problem: problem(evidenceIn(item)),
+        brief: problem(clipLines(evidenceIn(item), room)),
+      };
+    });
     const warnings = failures.map(({ problem }) =>
       warning('/select', 'siteTest', problem, msg('siteTest.fixIt')),
     );
     warnings.push(...notTriedWarnings(notTried));
     const findings = failures.map(
-      ({ id, problem }): UpgradeFinding => ({
+      ({ id, brief }): UpgradeFinding => ({
         id,
         verdict: 'failed',
         waivable: true,
-        ...clippedEvidence(problem),
+        ...clippedEvidence(brief),
       }),
     );
-    return { warnings, findings: plan.version === 2 ? findings : [] };
+    return { warnings, findings };
   });

@@ -8,6 +8,7 @@ import type { SiteRollback, SiteUpgrade } from '@perennial/domain/upgrade/site/r
 import { aSite } from '@perennial/domain/upgrade/testing/a-site';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
+import { localize } from '@perennial/messages/localize';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { fleetPlan, seedFleet } from '@perennial/testkit/flow/fleet';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
@@ -92,7 +93,7 @@ test('warnings do not block the plan, and the latest are stored for signers', as
   const warned = async () =>
     (await store.upgrades.warnings(of)).map(({ planHash, items }) => [
       planHash,
-      items.map(({ path, code, zh }) => [path, code, zh.message]),
+      items.map((item) => [item.path, item.code, localize(item, 'zh-CN')]),
     ]);
   expect((await steps.planSites({ ...of, after: 0 })).findings).toEqual([]);
   const known = ['/select/sites/0', 'interface', expect.stringContaining('fleet-one 有 LIMS 接口 lims-one')];

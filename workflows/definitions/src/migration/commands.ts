@@ -102,7 +102,12 @@ const rollback = (draft: Draft, about: About, { body: { reason, causedBy } }: Of
   const { record } = draft.state;
   const late = record.reverse?.closedAt !== undefined;
   const cause = causedBy && { causedBy };
-  draft.emit({ ...about, kind: 'rollback-called', reason, data: { late, ...cause } });
+  draft.emit({
+    ...about,
+    kind: 'rollback-called',
+    reason,
+    data: { late, ...cause, ...(draft.state.settlesLossFirst && { checksFirst: true }) },
+  });
   if (record.pausedAt !== undefined) resume(draft);
   beginRollback(draft, { seq: record.seq, calledAt: about.at, by: about.actor, reason, late, ...cause });
 };

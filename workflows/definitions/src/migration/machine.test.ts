@@ -265,7 +265,7 @@ test.each([
 });
 
 test.each([
-  [true, 'list.labelled', 'object'],
+  [true, 'run.atStep', 'object'],
   [undefined, undefined, 'string'],
 ])(
   'a back-out has a code only in a newer run (%s), so older records keep their size',

@@ -104,11 +104,11 @@ test('the freeze of a rollback reaches its deadline while a step hangs: the new 
   expect(game.record()).toMatchObject({ phase: 'hypercare', blockers: [{ step: 'rollback' }] });
 });
 
-test('writes that would stay behind are accepted by signature, as many as were told and no more', () => {
-  const staying = (rows: number): Script => {
+test('an accepted table may take more writes, and users are not stopped before the acceptance', () => {
+  const staying = (rows: number, table = 'items'): Script => {
     const finding = {
       id: 'L0.back.held',
-      table: 'items',
+      table,
       verdict: 'failed',
       evidence: `${rows} rows`,
     } as const;
@@ -122,11 +122,12 @@ test('writes that would stay behind are accepted by signature, as many as were t
   ]);
   game.say('accept-risk', { table: 'items', finding: 'L0.back.held', approval: 'signed' });
   for (const { id } of game.state().risks) game.dispatch({ type: 'risk', id, verdict: { by: 'qiu' } });
+  expect(game.kinds()).not.toContain('rollback-begun');
   game.say('rollback', { reason: 'again' });
-  game.settle(staying(4));
+  game.settle(staying(4, 'other'));
   expect(game.record().rollback).toBeUndefined();
   game.say('rollback', { reason: 'again' });
-  game.settle(staying(3));
+  game.settle(staying(4));
   expect(game.record().outcome).toBe('rolled-back');
 });
 

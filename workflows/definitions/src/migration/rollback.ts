@@ -45,12 +45,17 @@ export const endRollbackCancellation = (draft: Draft): void => {
   const { state, now, emit } = draft;
   const { rollback } = state.record;
   if (!rollback?.off) return;
-  const { off, frozenAt, done } = rollback;
+  const { off, frozenAt, done, late } = rollback;
+  const isUnannounced = state.settlesLossFirst && !late && frozenAt === undefined;
   delete state.record.rollback;
   emit({
     kind: 'rollback-called-off',
     reason: off.reason,
-    data: { after: done.at(-1) ?? '', downtimeMs: frozenAt === undefined ? 0 : now - frozenAt },
+    data: {
+      after: done.at(-1) ?? '',
+      downtimeMs: frozenAt === undefined ? 0 : now - frozenAt,
+      ...(isUnannounced && { isUnannounced }),
+    },
   });
   block(draft, {
     step: 'rollback',
@@ -90,6 +95,7 @@ export const completeRollbackStep = (draft: Draft, counts: Record<string, number
     case 'check-held':
       rollback.frozenAt = now;
       rollback.deadlineAt = now + record.terms.freezeMs;
+      if (state.settlesLossFirst && !rollback.late) draft.emit({ kind: 'rollback-begun' });
       return;
     case 'unfreeze':
       rollback.downtimeMs = now - (rollback.frozenAt ?? now);

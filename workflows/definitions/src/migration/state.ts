@@ -34,6 +34,8 @@ export type WorkflowState = {
   isUnconfirmed?: true;
   /** The customer is asked to sign once both sides have been checked again. */
   isSignOffAsked?: true;
+  /** Unset for a rollback that an earlier release began. */
+  settlesLossFirst?: true;
   /** Set while a history is replayed that asked the customer at once. */
   asksUnchecked?: true;
   /** Whether there is progress that the read model does not show yet. */

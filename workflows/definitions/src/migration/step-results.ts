@@ -1,17 +1,8 @@
 /** Handles step results. Anything but a full pass blocks the run or backs out the cutover. */
 
-import type { AcceptedRisk, Finding, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { Finding, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
-import {
-  asReason,
-  clauses,
-  evidenceIn,
-  fromField,
-  labelled,
-  msg,
-  type Text,
-  toField,
-} from '@perennial/messages/plain';
+import { asReason, clauses, evidenceIn, fromField, msg, type Text, toField } from '@perennial/messages/plain';
 import { shortReason } from '../flow/draft.ts';
 import type { StepResult } from './activities.ts';
 import { handleBatch } from './batches.ts';
@@ -24,11 +15,11 @@ import { passStep } from './pass-step.ts';
 import { scheduleRecheck } from './recheck.ts';
 import { cancelRollback, mayCancelRollback } from './rollback.ts';
 import { handleStalled } from './stalled.ts';
+import type { WorkflowState } from './state.ts';
 import { handleTables, updateCounts } from './tables.ts';
 import { reloads } from './throttle.ts';
 import { pendingWork } from './work.ts';
 
-/** An accepted rollback loss covers only the exact evidence that was signed, not later losses. */
 const rollbackChecks: readonly StepName[] = ['checkReverse', 'verifyReverse'];
 
 /**
@@ -45,15 +36,20 @@ const waivable: readonly StepName[] = [
   ...rollbackChecks,
 ];
 
+/** Rows that stay in the new system, where `later-writes` lists them. Their number grows until the freeze. */
+const rowsLeftBehind = ['L0.back.listed', 'L0.back.held'];
+
+/** An acceptance covers a table's later rows, but any other finding of a rollback only as it was signed. */
 const isAccepted = (
-  risks: readonly AcceptedRisk[],
+  { record, settlesLossFirst }: WorkflowState,
   { step }: Work,
   { table, id, evidence }: Finding,
-): boolean =>
-  risks.some(
-    (r) =>
-      r.table === table && r.finding === id && (!rollbackChecks.includes(step) || r.evidence === evidence),
+): boolean => {
+  const isExact = rollbackChecks.includes(step) && !(settlesLossFirst && rowsLeftBehind.includes(id));
+  return record.risks.some(
+    (r) => r.table === table && r.finding === id && (!isExact || r.evidence === evidence),
   );
+};
 
 /** Final sync rounds: any write that they miss is lost. */
 const lastRounds: readonly StepName[] = ['lastDelta', 'closeReverse', 'returnWrites'];
@@ -64,12 +60,13 @@ const mustBeLast = (record: MigrationRecord, { step }: Work): boolean =>
  * Unaccepted findings block regardless of the verdict. A non-passing verdict blocks even without findings.
  */
 const openFindings = (
-  record: MigrationRecord,
+  state: WorkflowState,
   work: Work,
   { verdict, findings, counts = {} }: StepResult,
 ): Finding[] => {
+  const { record } = state;
   const named = findings.map((f) => (work.table === undefined ? f : { ...f, table: work.table }));
-  const open = named.filter((f) => !waivable.includes(work.step) || !isAccepted(record.risks, work, f));
+  const open = named.filter((f) => !waivable.includes(work.step) || !isAccepted(state, work, f));
   if (mustBeLast(record, work) && counts.caughtUp !== 1)
     return [
       ...open,
@@ -131,7 +128,7 @@ export const handleResult = (draft: Draft, key: string, answer: StepResult): voi
   // A rollback runs its own check for lost writes.
   if (!record.rollback && (work.step === 'applyReverse' || work.step === 'closeReverse'))
     handleStalled(draft, work.step === 'applyReverse' ? answer.stalled : []);
-  const open = openFindings(record, work, answer);
+  const open = openFindings(draft.state, work, answer);
   if (work.step === 'probe' && open.length === 0) {
     const fault = handleTables(draft, answer.tables);
     if (fault !== undefined) {
@@ -158,7 +155,7 @@ export const handleResult = (draft: Draft, key: string, answer: StepResult): voi
 };
 
 const stepReason = ({ step }: Work, why: Text): Text =>
-  fromField('reason', shortReason(toField('reason', labelled(step, why))));
+  fromField('reason', shortReason(toField('reason', msg('run.atStep', { migrationStep: step, why }))));
 
 export const handleFailure = (draft: Draft, key: string, reason: Text): void => {
   const work = current(draft, key);

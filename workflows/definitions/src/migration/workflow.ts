@@ -51,7 +51,7 @@ import {
 import { isAroundDowntime } from './cutover.ts';
 import { nextDeadline } from './deadlines.ts';
 import { currentDetails } from './details.ts';
-import { withChecksBeforeSignOff, withFullChecks } from './patches.ts';
+import { withChecksBeforeSignOff, withFullChecks, withLossSettledFirst } from './patches.ts';
 import { readModelWriter } from './project.ts';
 import { storeActivities } from './records.ts';
 import { sealReport } from './seal-report.ts';
@@ -76,7 +76,8 @@ const run = async (input: MigrationInput, rootScope: CancellationScope): Promise
 
   // The loop holds the state, and passes each dispatched event to the reducer.
   const { state, dispatch, runLoop } = eventLoop<WorkflowState, ReducerEvent>(initial, {
-    apply: (before, event, now) => apply(withChecksBeforeSignOff(withFullChecks(before), event), event, now),
+    apply: (before, event, now) =>
+      apply(withLossSettledFirst(withChecksBeforeSignOff(withFullChecks(before), event), event), event, now),
     nextDeadline,
     details: (current, now) => withStaticDetails(currentDetails(current, now)),
     attributes: ({ record }) => searchAttributes(record),

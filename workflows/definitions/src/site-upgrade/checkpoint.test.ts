@@ -83,6 +83,7 @@ test.each([
 
 test('after the retry of a lost site, a restore is held, because people may have worked meanwhile', () => {
   const plan = aPlan({
+    version: 1,
     recipe: { ...aPlan().recipe, migrate: [{ id: 'schema', run: 'x', timeoutMs: minute }] },
   });
   const lost = play({ plan });

@@ -21,7 +21,7 @@ const bodies: SiteCommandBodies = {
   'extend-window': { until: 0, reason: 'agreed' },
 };
 
-const plan = aPlan({ soakMs: 100 * minute });
+const plan = aPlan({ version: 1, soakMs: 100 * minute });
 const until = (name: string, script?: Script): SiteDriver => {
   const game = play({ plan });
   game.start(script, () => game.names().includes(name));

@@ -13,6 +13,7 @@ const stop = { id: 'stop', run: 'stop', undo: 'start', timeoutMs: minute };
 /** A plan whose migration cannot be undone. */
 const oneWay = (recipe = {}, more = {}) =>
   aPlan({
+    version: 1,
     recipe: { ...aPlan().recipe, migrate: [{ id: 'schema', run: 'x', timeoutMs: minute }], ...recipe },
     ...more,
   });

@@ -40,7 +40,7 @@ const oneWay = { ...recipe, migrate: [{ id: 'schema', run: 'x', timeoutMs: minut
 const stop = { ...recipe.drain, id: 'stop' };
 const plans = [
   ['steps that can be undone', aPlan({ soakMs: 5 * minute })],
-  ['a one-way migration', aPlan({ soakMs: 5 * minute, recipe: oneWay })],
+  ['a one-way migration', aPlan({ version: 1, soakMs: 5 * minute, recipe: oneWay })],
   ['a writer hold', aPlan({ version: 2, recipe: { ...oneWay, stop }, writers: { steps: [stop] } })],
   ['no drain', aPlan({ version: 2, recipe: { ...oneWay, stop, drain: undefined } })],
 ];

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { Action } from './actions.ts';
 import { minute, play, type Script, type Verdict } from './testing/play.ts';
 
-const plan = aPlan({ soakMs: 10 * minute });
+const plan = aPlan({ version: 1, soakMs: 10 * minute });
 const there = [
   'pre-flight',
   'run backup',
@@ -184,7 +184,7 @@ test('a rollback with an accepted finding is not verified', () => {
 
 test('a step without an undo is restored from the snapshot', () => {
   const { undo: _, ...schema } = plan.recipe.migrate[0] ?? { id: '', run: '', timeoutMs: 1 };
-  const game = play({ plan: aPlan({ recipe: { ...plan.recipe, migrate: [schema] } }) });
+  const game = play({ plan: aPlan({ version: 1, recipe: { ...plan.recipe, migrate: [schema] } }) });
   game.start(fails('verify', 'failed'));
   expect(game.names().slice(-4)).toEqual(['undo install', 'undo snapshot', 'verify', 'undo drain']);
   expect(game.record().outcome).toBe('rolled-back');

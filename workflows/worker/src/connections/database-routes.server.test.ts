@@ -43,8 +43,7 @@ test('an option cannot name another host than the one that is checked', async ()
 
 test.each([
   [undefined, 'does not exist or was revoked'],
-  [{ seenAt: 1, protocol: 2 }, 'is offline'],
-  [{ seenAt: Infinity, protocol: 1 }, 'too old'],
+  [{ seenAt: 1 }, 'is offline'],
 ])('an agent that is %j is explained at once', async (agent, message) => {
   const store = { agents: { find: async () => agent && { agent } } };
   await expect(ask(`${postgres.url}?agent=plant`, '', { store })).rejects.toThrow(message);

@@ -102,7 +102,7 @@ export const siteBlockersText = (no: string, site: Site): string => {
   );
 };
 
-export const upgradeBlockersText = ({ no, state, approvals, blockers }: Upgrade): string =>
+export const upgradeBlockersText = ({ no, state, approvals, blockers, sites }: Upgrade): string =>
   lines(
     state === 'ready' && lines(problem(t('upgrade.notStarted')), remedy(`start ${no}`)),
     state === 'paused' && lines(problem(t('upgrade.paused')), remedy(`resume ${no}`)),
@@ -120,7 +120,7 @@ export const upgradeBlockersText = ({ no, state, approvals, blockers }: Upgrade)
       ...(isAboutSites(one)
         ? [
             remedy(`show ${no} --sites`),
-            remedy(`retry ${no}`, t('upgrade.remedy.retrySite')),
+            sites.open < sites.total && remedy(`retry ${no}`, t('upgrade.remedy.retrySite')),
             remedy(`postpone ${no} --site SITE --until DATE`, t('upgrade.remedy.retryLater')),
             remedy(
               `accept ${no} --finding ${one.finding}`,

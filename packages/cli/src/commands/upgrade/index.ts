@@ -91,7 +91,10 @@ export const addUpgrades: AddCommands = (program, cli) => {
       if (sites) return cli.printPage(intake.get('/v1/upgrades/{no}/sites', { no }), sitesTable);
       const reply = await intake.get('/v1/upgrades/{no}', { no });
       // Sites can still be rolled back after the upgrade has ended.
-      const isIdle = cli.flags.json || (reply.body.outcome !== undefined && reply.body.sites.open === 0);
+      const isIdle =
+        cli.flags.json ||
+        reply.body.isPart ||
+        (reply.body.outcome !== undefined && reply.body.sites.open === 0);
       const active = isIdle ? [] : (await intake.get('/v1/upgrades/{no}/progress', { no })).body.atWork;
       const waiting = active.filter((one) => !reply.body.postponed?.some((moved) => moved.site === one.site));
       await cli.print(reply, (run) => paragraphs(upgradeSheet(run, active), windowsText(waiting, cli.now())));

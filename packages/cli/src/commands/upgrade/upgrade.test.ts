@@ -167,7 +167,6 @@ const warnings = {
       code: 'customization',
       remedy: 'try it at the staging site',
       message: 'with which versions labels of acme works is not known',
-      zh: { message: 'acme 的定制 labels 适用于哪些版本未知', remedy: '请在预演站点上试用' },
     },
   ],
 };

@@ -10,35 +10,42 @@ import { decoderOf, type StrictDecoder } from '../text-decoder.ts';
 /** Pseudo-column with a row's position: the byte offset after the record, or the row number in a sheet. */
 export const offsetColumn = '$offset';
 
-const beyondAscii = /[\x80-\xff]/;
+const isAscii = (bytes: Buffer, start: number, end: number): boolean => {
+  for (let at = start; at < end; at += 1) if ((bytes[at] ?? 0) > 0x7f) return false;
+  return true;
+};
 
 export const fileDecoder = (encoding: FileEncoding): StrictDecoder =>
   encoding === 'utf-16le'
     ? new TextDecoder('utf-16le', { fatal: true, ignoreBOM: true })
     : decoderOf(encoding);
 
-/** Decodes a field, or returns its bytes if they are invalid in the encoding. */
+/** Returns a function that decodes the fields of one scanned record. A field that is invalid in the encoding stays bytes. */
 export const fieldReader = ({ encoding, quote, nullText }: Dialect) => {
   const decoder = fileDecoder(encoding);
-  const doubled = quote === undefined ? undefined : quote + quote;
-  const text = (bytes: Buffer): string => {
-    if (encoding === 'utf-16le') return decoder.decode(bytes);
-    const plain = bytes.toString('latin1');
-    return beyondAscii.test(plain) ? decoder.decode(bytes) : plain;
-  };
-  return (bytes: Buffer, start: number, end: number, quoted: boolean): Field => {
-    const part = bytes.subarray(start, end);
-    let value: string;
+  const decode = (bytes: Buffer, start: number, end: number): Field => {
+    // A Buffer's own decoding is much faster, but replaces invalid bytes.
+    const text = encoding === 'utf-8' ? bytes.toString('utf8', start, end) : '\uFFFD';
     try {
-      value = text(part);
+      return text.includes('\uFFFD') ? decoder.decode(bytes.subarray(start, end)) : text;
     } catch {
-      return { bytes: Uint8Array.from(part), undecodable: true };
+      return { bytes: Uint8Array.from(bytes.subarray(start, end)), undecodable: true };
     }
-    if (quoted)
-      return doubled === undefined || quote === undefined ? value : value.replaceAll(doubled, quote);
-    if (value === nullText) return null;
-    // bcp writes one NUL character for a text that is empty and nothing for NULL.
-    return quote === undefined && value === '\0' ? '' : value;
+  };
+  return (bytes: Buffer, { starts, ends, quoted, count }: RecordScanner) => {
+    const first = starts[0] ?? 0;
+    // One call for the record costs as much as one for a field.
+    const record = bytes.toString('latin1', first, ends[count - 1]);
+    return (place: number): Field => {
+      const [start, end] = [starts[place] ?? 0, ends[place] ?? 0];
+      const isPlain = encoding !== 'utf-16le' && isAscii(bytes, start, end);
+      const value = isPlain ? record.slice(start - first, end - first) : decode(bytes, start, end);
+      if (typeof value !== 'string') return value;
+      if (quoted[place]) return quote === undefined ? value : value.replaceAll(quote + quote, quote);
+      if (value === nullText) return null;
+      // bcp writes one NUL character for a text that is empty and nothing for NULL.
+      return quote === undefined && value === '\0' ? '' : value;
+    };
   };
 };
 
@@ -69,16 +76,11 @@ export const recordBatch = (block: RecordBlock, { width, places, scanner, read }
   const rowAt = (index: number): Field[] => {
     const end = ends[index] ?? 0;
     scanner.scan(bytes, starts[index] ?? 0, end, true);
+    const fieldAt = read(bytes, scanner);
     return places.map((place) => {
       if (place === -1) return String(offset + end);
       // A malformed record may have too few fields.
-      if (place >= scanner.count) return null;
-      return read(
-        bytes,
-        scanner.starts[place] ?? 0,
-        scanner.ends[place] ?? 0,
-        scanner.quoted[place] ?? false,
-      );
+      return place < scanner.count ? fieldAt(place) : null;
     });
   };
   return {

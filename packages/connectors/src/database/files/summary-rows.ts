@@ -71,14 +71,12 @@ export const findSummary = async (table: FileTable, isSumming = false): Promise<
     }
   };
 
-  for await (const batch of read([-1, ...columns.keys()], {}, signal)) {
-    batch.each(([place, ...fields]) => {
+  for await (const batch of read([...columns.keys(), -1], {}, signal)) {
+    batch.each((fields) => {
+      const cells = textsOf(fields);
+      const position = String(cells.pop());
       line += 1;
-      take({
-        position: String(place),
-        row: linesAbove === undefined ? Number(place) : line,
-        cells: textsOf(fields),
-      });
+      take({ position, row: linesAbove === undefined ? Number(position) : line, cells });
     });
     if (needsSums) return findSummary(table, true);
   }

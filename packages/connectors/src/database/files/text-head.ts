@@ -64,9 +64,8 @@ const firstLines = async (
     for (const [i, start] of starts.entries()) {
       const end = ends[i] ?? 0;
       scanner.scan(bytes, start, end, true);
-      const fields = Array.from({ length: scanner.count }, (_, f) =>
-        read(bytes, scanner.starts[f] ?? 0, scanner.ends[f] ?? 0, scanner.quoted[f] ?? false),
-      );
+      const fieldAt = read(bytes, scanner);
+      const fields = Array.from({ length: scanner.count }, (_, place) => fieldAt(place));
       lines.push({ fields, end: offset + end, isFaulty: faults.has(i) });
       if (lines.length === count) return lines;
     }

@@ -38,7 +38,7 @@ export const exchange = async (
   { config, fetch, now }: ExchangeOptions,
   content: MessageBody,
   signal: AbortSignal,
-): Promise<AgentReply & { protocol: number }> => {
+): Promise<AgentReply> => {
   const { url, tenant, id: agent, key, vendorKey } = config;
   const id = randomUUID();
   const body = JSON.stringify({ id, at: now(), ...content } satisfies AgentMessage);
@@ -60,5 +60,5 @@ export const exchange = async (
   const reply = agentReply.parse(JSON.parse(text));
   // A replayed reply may contain obsolete tasks.
   if (reply.to !== id) throw new ReplyRefused('replayed');
-  return { ...reply, protocol: Number(response.headers.get(protocolHeader)) || 1 };
+  return reply;
 };

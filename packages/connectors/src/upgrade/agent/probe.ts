@@ -36,8 +36,9 @@ export const answerProbe = async (
   signal: AbortSignal,
 ): Promise<Omit<AgentAnswer, 'id'>> => {
   const { probe, planHash, whole } = work;
-  const [database] = databaseUrlsOf({ env, secrets, checks });
-  if (probe.kind === 'sql' && database === undefined) return { noDatabase: true };
+  const [reader] = databaseUrlsOf({ checks });
+  const [database] = databaseUrlsOf({ env, secrets });
+  if (probe.kind === 'sql' && !reader && !database) return { noDatabase: true };
   const url = siteUrl ?? work.url;
   const host = URL.parse(url ?? '')?.hostname ?? '';
   // The plan's signatures do not cover the URL in the register.
@@ -47,12 +48,16 @@ export const answerProbe = async (
     url,
     isScratch,
     atAgent: true,
-    // In lower case, so that no HTTP probe can name it.
-    connection: 'env:database',
+    // In lower case, so that no HTTP probe can name them.
+    connection: database && 'env:database',
+    readOnlyConnection: reader && 'env:reader',
     target,
     planHash,
     env: work.env,
-    deps: { allow: [host], resolveSecret: agentSecrets({ ...secrets, ...(database && { database }) }) },
+    deps: {
+      allow: [host],
+      resolveSecret: agentSecrets({ ...secrets, ...(reader && { reader }), ...(database && { database }) }),
+    },
   };
   return { measured: sendable(await measure(probe, site, { signal, whole })) };
 };

@@ -7,7 +7,6 @@ import { setMaxListeners } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { backOffMs } from '@perennial/domain/time/back-off';
 import { planOf, refusalOfTask } from '@perennial/domain/upgrade/agent/authorize';
-import { answerFor } from '@perennial/domain/upgrade/agent/compatibility';
 import { refusalOfNames } from '@perennial/domain/upgrade/agent/covered';
 import type { AgentRefusal } from '@perennial/domain/upgrade/agent/rules';
 import type { AgentReply } from '@perennial/domain/upgrade/agent/schema';
@@ -99,7 +98,6 @@ export const serveAgent = (options: AgentOptions): { stop: () => Promise<void> }
   setMaxListeners(0, signal);
   const working = new Map<string, Promise<void>>();
   const refused: AgentRefusal[] = [];
-  let vendorProtocol = 1;
 
   /** Retries until the vendor accepts the message. */
   const sendMessage = async (
@@ -110,16 +108,12 @@ export const serveAgent = (options: AgentOptions): { stop: () => Promise<void> }
       const reported = refused.splice(0, 50);
       try {
         const report = checks && { ...checks.report(), ...(!withResults && { results: [] }) };
-        const answers = (content.answers ?? []).map((answer) => answerFor(vendorProtocol, answer));
-        const message = { working: [...working.keys()], refused: reported, ...content, answers };
+        const message = { working: [...working.keys()], refused: reported, answers: [], ...content };
         const reply = await exchange(options, report ? { ...message, checks: report } : message, signal);
-        vendorProtocol = reply.protocol;
         checks?.confirm(report?.results ?? []);
         if (reply.checkSet !== undefined) checks?.update(reply.checkSet);
         return reply;
       } catch (e) {
-        // The vendor may have gone back to an earlier release.
-        vendorProtocol = 1;
         refused.unshift(...reported);
         if (e instanceof ReplyRefused) refused.push(e.reason);
         if (!signal.aborted) log(`the vendor cannot be asked: ${messageOf(e)}`);

@@ -1,4 +1,5 @@
 import type { Method } from '@perennial/domain/upgrade/data/schema';
+import { replicaQueries } from '../../probe/sql.ts';
 import { type Catalogue, type Query, replica, tablesIn } from './catalogue.ts';
 import { mysqlMethods } from './mysql-hashes.ts';
 
@@ -36,7 +37,7 @@ export const mysqlCatalogue = async (query: Query, method: Method): Promise<Cata
     database: (await query('SELECT DATABASE()'))[0]?.[0] ?? '',
     tables: tablesIn(rows),
     unreadable: (await seesEverything(query))
-      ? (await query("SELECT 1 FROM DUAL WHERE CONCAT(@@read_only) NOT IN ('0', 'OFF')")).map(() => replica)
+      ? (await query(replicaQueries.mysql)).map(() => replica)
       : [{ name: '*', reason: 'The user lacks SELECT on the whole database.' }],
     hashes: ({ source, columns: all }, key) => ({ setup: '', from: source, ...hashes(all, key) }),
   };

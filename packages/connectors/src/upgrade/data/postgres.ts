@@ -1,4 +1,5 @@
 import type { Method } from '@perennial/domain/upgrade/data/schema';
+import { replicaQueries } from '../../probe/sql.ts';
 import { type Catalogue, modulus, type Query, replica, tablesIn } from './catalogue.ts';
 
 /** Fixes how values are printed. With row security off, a query fails instead of hiding rows. */
@@ -34,7 +35,7 @@ export const postgresCatalogue = async (query: Query, method: Method): Promise<C
   position:
     (await query('SELECT txid_snapshot_xmax(txid_current_snapshot()) % 4294967296'))[0]?.[0] ?? undefined,
   tables: tablesIn(await query(columns(method))),
-  unreadable: (await query('SELECT 1 WHERE pg_is_in_recovery()')).map(() => replica),
+  unreadable: (await query(replicaQueries.postgresql)).map(() => replica),
   hashes: ({ source, columns: all }, key, since) => {
     // Writing to a large object leaves its catalogue row as it is.
     const position = source === 'pg_largeobject_metadata' ? undefined : since;

@@ -2,7 +2,6 @@ import { hash } from 'node:crypto';
 import { quote } from '@perennial/domain/site-data/scripts/bash';
 import { wholeValue } from '@perennial/domain/upgrade/health/invariant';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
-import type { Probe } from '@perennial/domain/upgrade/plan/rules';
 import { asEvidence, type Coded, msg } from '@perennial/messages/message';
 import { codedEvidence } from '../../evidence.ts';
 import type { QuestionAnswer } from '../ports.ts';
@@ -31,7 +30,7 @@ const hashedOutput = (answer: QuestionAnswer): Measurement => {
 };
 
 export const measureCommand = async (
-  { run, timeoutMs = 60_000 }: Extract<Probe, { kind: 'command' }>,
+  { script: run, timeoutMs }: { script: string; timeoutMs: number },
   { target, planHash, env, agent }: ProbedSite,
   { whole, ...waiting }: Measuring,
 ): Promise<Measurement> => {

@@ -144,8 +144,6 @@ describe('Prometheus', () => {
     answers = [{ status: 400, body: '{"status":"error","error":"parse error: unclosed left parenthesis"}' }];
     expect(await look({ kind: 'prometheus', query: 'max(up' })).toEqual({
       evidence: expect.stringContaining('answered 400: parse error: unclosed left parenthesis'),
-      evidenceCode: 'health.failed',
-      evidenceParams: expect.any(Object),
     });
   });
 });

@@ -1,21 +1,17 @@
+import type { Probe, ProbeResult } from '@perennial/domain/probe/rules';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
-import type { Probe } from '@perennial/domain/upgrade/plan/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { asEvidence, asParam, evidenceIn, msg } from '@perennial/messages/message';
 import { shownStatuses } from '../../probe/http.ts';
-import { runProbe } from '../../probe/run.ts';
-import { type ProbedSite, probeSiteOf } from './site.ts';
 
 /**
  * Measures the response time in ms. A host that refuses the connection or does not respond has failed. One that cannot
  * be found or reached says nothing about the system.
  */
-export const measureHttp = async (
-  { kind: how, path, expectStatus = 200, timeoutMs = 10_000, ...rest }: Extract<Probe, { kind: 'http' }>,
-  site: ProbedSite,
-): Promise<Measurement> => {
-  const probe = { ...rest, how, url: `site:${path}`, expectStatus, timeoutMs };
-  const { http, tookMs: ms, ...result } = await runProbe(probe, probeSiteOf(site));
+export const httpMeasurement = (
+  { expectStatus, expectText = '' }: Probe & { how: 'http' },
+  { http, tookMs: ms, ...result }: ProbeResult,
+): Measurement => {
   const detail = asParam(evidenceIn(result));
   if (!http) throw new CodedError(detail);
   const { request: name, status, missing } = http;
@@ -30,7 +26,7 @@ export const measureHttp = async (
   if (missing === 'text')
     return {
       pass: false,
-      ...asEvidence(msg('health.missingText', { evidence, text: rest.expectText ?? '' })),
+      ...asEvidence(msg('health.missingText', { evidence, text: expectText })),
     };
   return { pass: true, value: String(ms), ...asEvidence(evidence) };
 };

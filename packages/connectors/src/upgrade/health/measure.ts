@@ -2,31 +2,32 @@
 
 import { measuredValue } from '@perennial/domain/upgrade/health/invariant';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
+import { probeOfPlan } from '@perennial/domain/upgrade/plan/probe/translate';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { asParam, evidenceIn, msg, withoutCode } from '@perennial/messages/message';
+import { asEvidence, asParam, evidenceIn, msg, withoutCode } from '@perennial/messages/message';
 import { causeOf } from '../../errors.ts';
 import { codedEvidence } from '../../evidence.ts';
-import { queryPrometheus } from '../../probe/prometheus.ts';
+import { runProbe } from '../../probe/run.ts';
 import { measureCommand } from './command.ts';
-import { measureHttp } from './http.ts';
+import { httpMeasurement } from './http.ts';
 import { type Measuring, type ProbedSite, probeSiteOf } from './site.ts';
-import { measureSql } from './sql.ts';
+import { sqlMeasurement } from './sql.ts';
 import { measureThroughAgent } from './through-agent.ts';
 import { measureWebhook } from './webhook.ts';
 
-const byKind = (probe: Probe, site: ProbedSite, options: Measuring): Promise<Measurement> => {
-  switch (probe.kind) {
-    case 'http':
-      return measureHttp(probe, site);
-    case 'sql':
-      return measureSql(probe, site, options);
-    case 'prometheus':
-      return queryPrometheus(probe.query, probeSiteOf(site));
-    case 'command':
-      return measureCommand(probe, site, options);
-    case 'webhook':
-      return measureWebhook(probe.url, site);
-  }
+const measureHere = async (planned: Probe, site: ProbedSite, options: Measuring): Promise<Measurement> => {
+  if (planned.kind === 'webhook') return measureWebhook(planned.url, site);
+  const probe = probeOfPlan(planned);
+  if (probe.how === 'command') return measureCommand(probe, site, options);
+  // Without `connection`, a replica must serve a health check. It could pass an invariant on the data from before.
+  const isCurrent = Boolean(site.readOnlyConnection && (site.connection ?? options.whole));
+  const result = await runProbe(probe, probeSiteOf(site), { ...options, anyRole: true, isCurrent });
+  if (probe.how === 'http') return httpMeasurement(probe, result);
+  if (probe.how === 'sql') return sqlMeasurement(result);
+  return {
+    ...asEvidence(evidenceIn(result)),
+    ...(result.value !== undefined && { value: String(result.value) }),
+  };
 };
 
 /** Rejects only if `signal` aborts. */
@@ -34,7 +35,7 @@ export const measure = async (probe: Probe, site: ProbedSite, options: Measuring
   options.signal.throwIfAborted();
   try {
     const { value, ...rest } =
-      (await measureThroughAgent(probe, site, options)) ?? (await byKind(probe, site, options));
+      (await measureThroughAgent(probe, site, options)) ?? (await measureHere(probe, site, options));
     return {
       ...withoutCode('evidence', rest),
       ...(value !== undefined && { value: measuredValue(value) }),

@@ -17,7 +17,7 @@ export type ProbedSite = SiteAddresses & {
   env: Record<string, string>;
   deps: Pick<ConnectorDeps, 'resolveSecret' | 'allow' | 'ownHosts'>;
   /** Present if the site's target is an agent. */
-  agent?: { box: AgentBox; protocol: () => Promise<number> } | undefined;
+  agent?: AgentBox | undefined;
 };
 
 /** Version 1 plans were written for the privileges of `connection`. */

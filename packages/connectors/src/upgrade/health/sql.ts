@@ -1,21 +1,11 @@
+import type { ProbeResult } from '@perennial/domain/probe/rules';
 import { wholeValue } from '@perennial/domain/upgrade/health/invariant';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
-import type { Probe } from '@perennial/domain/upgrade/plan/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
 import { shownValue } from '../../probe/port.ts';
-import { runProbe } from '../../probe/run.ts';
-import { type Measuring, type ProbedSite, probeSiteOf } from './site.ts';
 
-export const measureSql = async (
-  { query, timeoutMs = 60_000 }: Extract<Probe, { kind: 'sql' }>,
-  site: ProbedSite,
-  options: Measuring,
-): Promise<Measurement> => {
-  const result = await runProbe({ how: 'sql', query, timeoutMs }, probeSiteOf(site), {
-    ...options,
-    anyRole: true,
-  });
+export const sqlMeasurement = (result: ProbeResult): Measurement => {
   const { rows, digest } = result;
   if (!rows) throw new CodedError(evidenceIn(result));
   const [first, ...others] = rows[0] ?? [];

@@ -21,12 +21,6 @@ const needsAgent = ({ kind }: Probe, site: ProbedSite, whole: boolean): boolean 
   return kind === 'command' && whole;
 };
 
-/** Before protocol 4, an agent reports an exit code only in this sentence, whatever the catalogue says today. */
-const withExitCode = (measured: Measurement): Measurement => {
-  const [, code] = /^The command exited with code (\d+)\./.exec(measured.evidence) ?? [];
-  return code === undefined ? measured : { exitCode: Number(code), ...measured };
-};
-
 /** Returns undefined if the worker is to run the probe itself. */
 export const measureThroughAgent = async (
   probe: Probe,
@@ -34,9 +28,9 @@ export const measureThroughAgent = async (
   { whole = false, ...waiting }: Measuring,
 ): Promise<Measurement | undefined> => {
   const { agent, planHash, env, url } = site;
-  if (!agent || !needsAgent(probe, site, whole) || (await agent.protocol()) < 2) return undefined;
-  const answer = await askAgent(agent.box, { kind: 'probe', planHash, probe, whole, env, url }, waiting);
-  if (answer.measured) return withExitCode(answer.measured);
+  if (!agent || !needsAgent(probe, site, whole)) return undefined;
+  const answer = await askAgent(agent, { kind: 'probe', planHash, probe, whole, env, url }, waiting);
+  if (answer.measured) return answer.measured;
   if (answer.noDatabase)
     return hasConnection(site) ? undefined : { ...asEvidence(msg('health.agentNoDatabase')) };
   throw new CodedError(answer.refused ?? answer.unavailable ?? msg('site.agentUnexpected'));

@@ -5,6 +5,7 @@ import { freePort } from '../../testing/free-port.ts';
 import { mariadbMissing, startMariadb } from '../../testing/mariadb.ts';
 import { startSystemPostgres, systemPostgres } from '../../testing/postgres.ts';
 import { createScriptSite } from '../../testing/script-site.ts';
+import { measure } from '../health/measure.ts';
 import { identifyAtAgent } from './read.ts';
 
 const judge = async (primary, other) => {
@@ -17,7 +18,7 @@ const judge = async (primary, other) => {
 };
 
 test.skipIf(!systemPostgres)(
-  'a PostgreSQL standby has the same data, and once promoted it is a separate clone',
+  'a PostgreSQL standby has the same data but measures no invariant, and once promoted it is a separate clone',
   async () => {
     const { url, stop } = await startSystemPostgres();
     onTestFinished(stop);
@@ -33,6 +34,19 @@ test.skipIf(!systemPostgres)(
     const copy = url.replace(/:\d+\//, `:${port}/`);
     expect(await judge(url, copy)).toEqual({ asReader: 'passed', isShared: false });
     expect((await judge(url, copy.replace(/postgres$/, 'template1'))).asReader).toBe('failed');
+    const inRecovery = (connection) => {
+      const deps = {
+        allow: [{ target: '127.0.0.1' }],
+        resolveSecret: async (name) => (name === 'env:COPY' ? copy : url),
+      };
+      const site = { planVersion: 2, deps, readOnlyConnection: 'env:COPY', connection };
+      return measure({ kind: 'sql', query: 'SELECT pg_is_in_recovery()::text' }, site, {
+        signal: new AbortController().signal,
+        whole: true,
+      });
+    };
+    expect(await inRecovery('env:PRIMARY')).toMatchObject({ value: 'false' });
+    expect(await inRecovery(undefined)).not.toHaveProperty('value');
     await host.must('pg_ctl -D data promote');
     expect(await judge(url, copy)).toEqual({ asReader: 'failed', isShared: false });
   },

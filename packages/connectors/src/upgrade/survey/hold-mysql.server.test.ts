@@ -120,6 +120,18 @@ for (const [name, isMissing, start, kill] of [
       expect(site.release()).toEqual([]);
     });
 
+    test.runIf(name === 'MySQL')(
+      'a connected writer with SYSTEM_USER is named, and fails neither the hold nor its release',
+      async () => {
+        await sql('GRANT SYSTEM_USER ON *.* TO wms');
+        onTestFinished(() => sql('REVOKE SYSTEM_USER ON *.* FROM wms'));
+        const [site, session] = [siteOf(), await connect('wms')];
+        expect(site.hold()).toEqual(expect.arrayContaining(['unheld wms noPrivilege', 'held mes']));
+        site.release();
+        expect((await session.query('SELECT 1 AS alive'))[0]).toEqual([{ alive: 1 }]);
+      },
+    );
+
     test('what the release dropped or enabled is as before after a late rollback', async () => {
       const [site, before] = [siteOf(), await state()];
       site.hold({ PERENNIAL_HOLD_PHASE: 'baseline' });

@@ -65,6 +65,8 @@ const mysql: Reader = async (query, databases) => {
     await query(`SET @db = ${literal(name)}`);
     return query(sql('@db'));
   };
+  // PAD_CHAR_TO_FULL_LENGTH would pad the accounts' names.
+  await query("SET sql_mode = ''");
   const unknown: BlindSpot[] = [];
   const grants: Rows[] = [];
   try {

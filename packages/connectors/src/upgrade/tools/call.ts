@@ -13,8 +13,8 @@ const databasesOf =
   (site: ProbedSite): ToolSite['databases'] =>
   async () => {
     if ((site.readOnlyConnection ?? site.connection) === undefined) return [];
-    const { database, fallbackDatabase, allow } = directSite(site, site.deps, { mayFallBack: true });
-    const all = [await database(), ...(fallbackDatabase ? [await fallbackDatabase()] : [])];
+    const { database, primaryDatabase, allow } = directSite(site, site.deps);
+    const all = [await database(), ...(primaryDatabase ? [await primaryDatabase()] : [])];
     return all.map((one) => ({ ...one, allow }));
   };
 
@@ -28,9 +28,8 @@ export const callTool = async (
   const directly = () => runTool({ plan, planHash, target, databases: databasesOf(probed) }, ownCall, signal);
   // An agent reads its database only for a plan that says so.
   if (!agent || (call.tool === 'tables' && !plan.data)) return directly();
-  if ((await agent.protocol()) < 2) throw new OrderRefused(msg('data.oldAgent'));
   const { results, refused, unavailable } = await askAgent(
-    agent.box,
+    agent,
     { kind: 'tool', planHash, call },
     { signal },
   );

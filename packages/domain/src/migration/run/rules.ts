@@ -307,6 +307,7 @@ export const migrationEventKinds = [
   'finish-called',
   'reverse-closed',
   'rollback-called',
+  'rollback-begun',
   'rollback-called-off',
   'abort-called',
   'cancel-refused',

@@ -34,7 +34,8 @@ end_sessions() {
   local name user id host error
   for name in "\${held_databases[@]}"; do sessions "$name"; done | sort -u | while IFS=$'\t' read -r user id host; do
     grep -qxF -- "$user" "$dir/users" || continue
-    error=$(sql 2>&1 <<<"KILL $id") || [[ $error = *'ERROR 1094'* ]] || fail "$error"
+    error=$(sql 2>&1 <<<"KILL $id") || [[ $error = *'ERROR 109'[45]* ]] || fail "$error"
+    [[ $error != *'ERROR 1095'* ]] || { say unheld account "$user" noPrivilege; continue; }
     say ended session "$user@$host #$id"
   done
 }

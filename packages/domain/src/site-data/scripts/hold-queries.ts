@@ -49,6 +49,8 @@ const memberships = (db: string): string => `/*M! WITH RECURSIVE m AS ( */ /*!80
 export const mysqlAccounts = (db: string): string => `
 SELECT concat(u, '@', h), if(u = '', '-', u),
   CASE WHEN h = '' OR replace(db, char(92), '') <> ${db} THEN 'serverWide'
+    /*!80000 WHEN (SELECT max((user, host) = (u, h)) > max(concat(user, '@', host) = current_user())
+    FROM mysql.global_grants WHERE priv = 'SYSTEM_USER') THEN 'noPrivilege' */
     WHEN ${mysqlSeesSessions} AND ${ownPrivilege('user', "privilege_type RLIKE 'SUPER|CONNECTION.ADMIN'")}
     AND (${ownPrivilege('user', "is_grantable = 'YES'")} OR ${ownPrivilege('schema', `is_grantable = 'YES' AND ${db} LIKE table_schema`)})
     THEN '-' ELSE 'noPrivilege' END,

@@ -52,7 +52,7 @@ db_blockers() {
   [ -z "$which" ] || fail "Database $1 is locked, and these XA transactions are prepared: $which. Have their owner commit or roll them back, and retry."
   [ -n "$found" ] || found=$(sql -D "$1" -e "$list $open" 2>/dev/null) || true
   [ -n "$found" ] || found=$(sql -D "$1" -e "$list $here")
-  fail "Other sessions lock database $1. End them and retry. Sessions: \${found:-unknown; the account lacks PROCESS, or they use another database}"
+  fail "Other sessions lock database $1. End them and retry. On MySQL 8, ending one of root needs SYSTEM_USER. Sessions: \${found:-unknown; the account lacks PROCESS, or they use another database}"
 }`;
 
 /** Any session prevents the renaming of a database. Plans that say nothing about sessions have always ended them. */

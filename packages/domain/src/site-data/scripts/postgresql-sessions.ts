@@ -11,6 +11,8 @@ check_sessions() {
   local found blocks sessions text
   local from="FROM pg_stat_activity JOIN pg_roles r ON r.oid = usesysid WHERE datname = current_database()
     AND application_name <> 'perennial-check' AND NOT (${postgresMayEnd})"
+  found=$(sql "$db" <<<"SELECT string_agg(gid, ', ') FROM pg_prepared_xacts WHERE database = current_database() AND prepared < now() - interval '3 s'")
+  [[ -z $found || $kind = safety-copy ]] || problem "These prepared transactions would block a restore: $found. Have their owner commit or roll them back."
   found=$(sql "$db" -F ' ' <<SQL
 SELECT ARRAY(SELECT pid $from) AS seen, ARRAY(SELECT DISTINCT virtualtransaction FROM pg_locks WHERE relation IS NOT NULL) AS open \gset
 SELECT count(pg_sleep(3)) WHERE :'seen' <> '{}' \gset

@@ -13,13 +13,8 @@ export const messageAgeMs = 300_000;
 /** Header of the signature, base64. */
 export const signatureHeader = 'x-perennial-signature';
 
-/**
- * 2 adds `probe`, `tool` and `link` tasks, and version 2 plans. 3 adds `identity`. 4 adds a measurement's message code
- * and exit code. 5 adds `survey`, `data.cover`, the tool `remove`, collectors, disk probes and exact readings.
- * An agent that sends no header has protocol 1; the vendor sends it from protocol 4 on.
- */
+/** Spoken since release 0.3.0. The vendor refuses an agent that sends a lower number, or none. */
 export const agentProtocol = 5;
-/** A header, because earlier releases reject a message with an unknown field. */
 export const protocolHeader = 'x-perennial-agent-protocol';
 /** Node's name of the agent's operating system, such as `linux` or `win32`. */
 export const platformHeader = 'x-perennial-agent-platform';

@@ -253,11 +253,10 @@ test('everything comes at once, with its line, in both languages, with what to d
     'role',
     'unknown',
   ]);
-  for (const { line, message, remedy, zh } of findings) {
+  for (const { line, message, remedy, ...codes } of findings) {
     expect(line).toBeGreaterThan(0);
     expect(`${message}${remedy}`).toMatch(/^[\x20-\x7e’]+$/);
-    expect(zh.message).toMatch(/\p{Script=Han}/u);
-    expect(zh.remedy).toMatch(/\p{Script=Han}/u);
+    expect(codes).toMatchObject({ messageCode: expect.any(String), remedyCode: expect.any(String) });
   }
   expect(findings.find(({ code }) => code === 'notice')?.remedy).toContain('2026-01-22T01:00');
 });

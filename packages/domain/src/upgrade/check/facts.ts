@@ -1,9 +1,9 @@
 /** Inputs and findings of plan validation. Instants are epoch ms, durations ms. */
 
+import type { Advice } from '@perennial/messages/plain';
 import type { RoleHolder } from '../../approval/signers.ts';
 import type { ChangeRecord } from '../../change/rules.ts';
 import type { SiteSchedule } from '../../freeze/rules.ts';
-import type { BilingualAdvice } from '../../input/advice.ts';
 import type { Release, SiteInventory } from '../../release/rules.ts';
 import type { RingedSite } from '../waves/rules.ts';
 
@@ -11,7 +11,7 @@ import type { RingedSite } from '../waves/rules.ts';
  * `path` is a JSON pointer into the plan; `line` its line where the plan came as text. An `error` forbids the start; a
  * `warning` is for whoever approves.
  */
-export type PlanFinding = BilingualAdvice & {
+export type PlanFinding = Advice & {
   level: 'error' | 'warning';
   path: string;
   code: string;

@@ -1,5 +1,6 @@
 import { type Message, msg } from '@perennial/messages/message';
-import { type BilingualAdvice, bilingualAdvice } from '../../input/advice.ts';
+import type { Advice } from '@perennial/messages/plain';
+import { advice } from '../../input/advice.ts';
 import { nearest } from '../../input/nearest.ts';
 import type { PlanFinding } from './facts.ts';
 
@@ -8,17 +9,17 @@ export const error: Find = (path, code, ...words) => ({
   level: 'error',
   path,
   code,
-  ...bilingualAdvice(...words),
+  ...advice(...words),
 });
 export const warning: Find = (path, code, ...words) => ({
   level: 'warning',
   path,
   code,
-  ...bilingualAdvice(...words),
+  ...advice(...words),
 });
 
 /** Attaches a plan path to a finding. */
-export const at = <F extends BilingualAdvice & Pick<PlanFinding, 'level' | 'code'>>(
+export const at = <F extends Advice & Pick<PlanFinding, 'level' | 'code'>>(
   path: string,
   finding: F,
 ): PlanFinding => ({ ...finding, path });

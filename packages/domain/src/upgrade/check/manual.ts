@@ -53,11 +53,9 @@ export const manualFindings = (
   facts: UpgradeFacts,
   sites: readonly KnownSite[],
 ): PlanFinding[] => {
-  const { version, recipe, rehearsal, invariants, preflight, data } = plan;
+  const { recipe, rehearsal, invariants, preflight, data } = plan;
   if (!recipe || instructionsIn(plan).length === 0) return [];
   const findings = roleFindings(plan, facts, sites);
-  if (version === 1)
-    findings.push(error('/version', 'manual', msg('manual.version1'), msg('data.laxShellRemedy')));
   if (rehearsal && rehearsalGateOf(rehearsal) === 'scratch')
     findings.push(
       error('/rehearsal/scratch', 'manual', msg('manual.scratch'), msg('manual.stagingOrWaiver')),

@@ -8,28 +8,19 @@ import type { ValidPlanFields } from '../plan/valid-fields.ts';
 import type { PlanFinding } from './facts.ts';
 import { error, warning } from './find.ts';
 
-/** Whether `sh` could continue after one of its commands has failed. */
-const hidesFailures = (script = ''): boolean => {
-  const hasPipe = /(?<!\|)\|(?!\|)/.test(script) && !script.includes('pipefail');
-  return hasPipe || (/[\n;`]|\$\(/.test(script) && !/^set -\w*e/.test(script));
-};
-
 const readsArtefact = /\$\{?PERENNIAL_ARTEFACTS\}?"?\//;
 
 export const scriptFindings = (
-  { version, recipe, artefacts = [] }: ValidPlanFields,
+  { recipe, artefacts = [] }: ValidPlanFields,
   release: Release | undefined,
 ): PlanFinding[] => {
   if (!recipe) return [];
   const findings: PlanFinding[] = [];
   const scripts = recipeSteps(recipe).map(scriptedStep);
-  const steps = scripts.flatMap(({ id, run, undo }) => (hidesFailures(run) || hidesFailures(undo) ? id : []));
-  if (version === 1 && steps.length > 0)
-    findings.push(warning('/version', 'shell', msg('data.laxShell', { steps }), msg('data.laxShellRemedy')));
   if (!recipe.drain && !recipe.stop && recipe.snapshot)
     findings.push(warning('/recipe', 'drain', msg('data.noDrain'), msg('data.noDrainRemedy')));
   const needFiles = scripts.flatMap(({ id, run }) => (readsArtefact.test(run) ? id : []));
-  if (version === 2 && release?.artefacts.length === 0 && needFiles.length > 0)
+  if (release?.artefacts.length === 0 && needFiles.length > 0)
     findings.push(
       error(
         '/release',
@@ -40,7 +31,7 @@ export const scriptFindings = (
     );
   const names =
     release?.artefacts.flatMap(({ name }) => (artefacts.some((one) => one.name === name) ? [] : name)) ?? [];
-  if (version === 2 && !isScriptless({ recipe }) && names.length > 0)
+  if (!isScriptless({ recipe }) && names.length > 0)
     findings.push(
       warning('/release', 'artefacts', msg('data.notUploaded', { names }), msg('data.notUploadedRemedy')),
     );

@@ -37,12 +37,6 @@ const emergencyErrors = (plan: unknown): FieldFault[] =>
       ]
     : [];
 
-/** The steps of a writer hold need bash, and only a version 2 plan is resolved. */
-const writerErrors = (plan: unknown): FieldFault[] =>
-  memberOf(plan, 'version') === 1 && memberOf(plan, 'writers') !== undefined
-    ? [{ path: '/writers', code: 'version', ...msg('site.writersNeedVersion2') }]
-    : [];
-
 const restWaveErrors = (waves: readonly Found[]): FieldFault[] => {
   const takesRest = ({ value }: Found): boolean => memberOf(memberOf(value, 'take'), 'rest') === true;
   const first = waves.findIndex(takesRest);
@@ -100,7 +94,6 @@ export const crossFieldErrors = (plan: unknown): FieldFault[] => {
     ...repeated(stepsOf(recipe), 'id'),
     ...repeated(checks, 'id'),
     ...repeated(listAt(memberOf(memberOf(plan, 'writers'), 'commands'), '/writers/commands'), 'id'),
-    ...writerErrors(plan),
     ...manualCheckErrors(checks),
     ...repeated(waves, 'name'),
     ...missingExpectations(

@@ -1,7 +1,8 @@
 /** Finds steps that cannot be rolled back. Accepts unvalidated input. */
 
 import { msg } from '@perennial/messages/message';
-import { type BilingualAdvice, bilingualAdvice } from '../../input/advice.ts';
+import type { Advice } from '@perennial/messages/plain';
+import { advice } from '../../input/advice.ts';
 import { itemsOf, memberOf } from '../../input/salvage.ts';
 
 export type Found = { value: unknown; path: string };
@@ -12,7 +13,7 @@ export const listAt = (value: unknown, path: string): Found[] =>
 /** Lists of steps that change the system. */
 export const changing = ['apply', 'migrate'];
 
-export type MissingUndo = BilingualAdvice & { path: string; code: 'rollback' };
+export type MissingUndo = Advice & { path: string; code: 'rollback' };
 
 /** A step that changes the system needs its own `undo` or a snapshot. */
 export const missingUndoSteps = (recipe: unknown): MissingUndo[] => {
@@ -27,14 +28,14 @@ export const missingUndoSteps = (recipe: unknown): MissingUndo[] => {
     ...closing.map((name) => ({
       path: `/recipe/${name}/undo`,
       code: 'rollback' as const,
-      ...bilingualAdvice(msg('input.required'), msg('plan.reopenRequired')),
+      ...advice(msg('input.required'), msg('plan.reopenRequired')),
     })),
     ...steps
       .filter(({ value }) => lacksUndo(value))
       .map(({ path }) => ({
         path: `${path}/undo`,
         code: 'rollback' as const,
-        ...bilingualAdvice(msg('input.required'), msg('plan.undoRequired')),
+        ...advice(msg('input.required'), msg('plan.undoRequired')),
       })),
   ];
 };

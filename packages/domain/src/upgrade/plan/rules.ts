@@ -92,7 +92,7 @@ export type WavePlan = {
 };
 
 export type UpgradePlan = {
-  /** In version 2, a failing command fails its script, and an undeclared change to the data fails the site. */
+  /** 1 only in stored plans. They run in plain `sh`, and an undeclared change to the data does not fail their sites. */
   version: 1 | 2;
   name: string;
   release: ReleaseRef;

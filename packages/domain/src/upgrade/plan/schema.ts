@@ -144,7 +144,7 @@ export const planParts = {
 
 /** A plan as its author writes it, already read from YAML or JSON. `readUpgradePlan` holds the rules across fields. */
 export const upgradePlanFile = closed({
-  version: z.literal([1, 2]),
+  version: z.literal(2, rule('plan.upgradeVersion')),
   name: registerId,
   ...sitePart.shape,
   ...planParts,

@@ -1,4 +1,5 @@
 /** The steps that make and remove a scratch copy. They run at the live site, which they only read. */
+
 import type { SiteData } from '../../site-data/rules.ts';
 import { bash, quote } from '../../site-data/scripts/bash.ts';
 import { checksum, eachDatabase, extractFiles, preamble, verify } from '../../site-data/scripts/common.ts';
@@ -8,6 +9,7 @@ import { scratchPostgresql } from '../../site-data/scripts/scratch-postgresql.ts
 import { builtInSteps, coveredData } from '../../site-data/steps.ts';
 import type { Step } from '../plan/rules.ts';
 import { liveAddress, refuseLiveAddress } from './live-address.ts';
+import { createNetwork, enterNetwork, networkVariables } from './network.ts';
 import type { ScratchSettings } from './schema.ts';
 
 const locate = bash`
@@ -66,17 +68,11 @@ backup=$dir/backup
 linked=$copy/.perennial-linked
 rm -f "$dir/ready"
 # An earlier attempt at this step may have left its part.
-discard() { (dir=$1 && remove) || fail "$1 could not be removed."; }
-free_port() {
-  local port
-  while port=$((20000 + RANDOM % 12000)); grep -qs ":$(printf %04X $port) " /proc/net/tcp /proc/net/tcp6; do :; done
-  echo $port
-}`;
+discard() { (dir=$1 && remove) || fail "$1 could not be removed."; }`;
 
 const credentials = bash`
 discard "$dir/db"
 db=$(sed -n 's/^database=//p' "$backup/contents")
-port=$(free_port)
 password=$(od -An -N24 -tx1 /dev/urandom | tr -d ' \n')
 encode() {
   local i
@@ -171,7 +167,7 @@ relink`;
 
 const setUpCopy = bash`
 {
-  printf '%s\n' "PATH=$PATH" "HOME=$dir" "PERENNIAL_SCRATCH=$copy" "PORT=$(free_port)"
+  printf '%s\n' "PATH=$PATH" "HOME=$dir" "PERENNIAL_SCRATCH=$copy" "PORT=$application_port" ${networkVariables}
   [ ! -e "$dir/database" ] || cat "$dir/database"
 } >"$dir/variables"
 # Runs a script with the copy's variables, and none of the live site's but the kept ones.
@@ -229,7 +225,16 @@ const databaseSteps = ({ engine }: SiteData, timeoutMs: number): Step[] => {
     {
       id: 'scratch-database',
       title: { zh: '恢复到临时数据库', en: 'Restore the scratch database' },
-      run: script(`engine=${engine}`, enter, credentials, ...functions, load, parts.account, saveCredentials),
+      run: script(
+        enterNetwork,
+        `engine=${engine}`,
+        enter,
+        credentials,
+        ...functions,
+        load,
+        parts.account,
+        saveCredentials,
+      ),
       timeoutMs,
     },
   ];
@@ -253,7 +258,7 @@ export const scratchSteps = (
     {
       id: 'scratch-reserve',
       title: { zh: '创建临时副本目录', en: 'Create the folder of the scratch copy' },
-      run: script(removeCopy, reserve),
+      run: script(removeCopy, reserve, createNetwork),
       undo: script(removeCopy),
       timeoutMs,
     },
@@ -280,7 +285,16 @@ export const scratchSteps = (
     {
       id: 'scratch-start',
       title: { zh: '配置并启动临时副本', en: 'Set up and start the scratch copy' },
-      run: script(...settings, enter, extractFiles, assemble, setUpCopy, refuseLiveAddress, startCopy),
+      run: script(
+        enterNetwork,
+        ...settings,
+        enter,
+        extractFiles,
+        assemble,
+        setUpCopy,
+        refuseLiveAddress,
+        startCopy,
+      ),
       timeoutMs,
     },
   ];

@@ -20,6 +20,14 @@ const rehearsalResult = (plan: Rehearsed): string => {
     : 'Everything measured before was the same afterwards';
 };
 
+const rehearsalEvidence = (
+  rehearsal: UpgradePlan['rehearsal'],
+  plan: Rehearsed,
+): { what: string; result: string } =>
+  rehearsal.waived
+    ? { what: 'No rehearsal', result: 'The plan needs the customer’s waiver instead' }
+    : { what: `Rehearsal at ${rehearsalId(rehearsal)}, there and back`, result: rehearsalResult(plan) };
+
 /** `isRehearsed`: true once approval is requested, which follows the rehearsal. */
 export const contentOfUpgrade = (
   { no, title, risk }: Pick<UpgradeRecord, 'no' | 'title' | 'risk'>,
@@ -34,15 +42,7 @@ export const contentOfUpgrade = (
   impact,
   ...affected,
   evidence:
-    isRehearsed && !rehearsal.waived
-      ? [
-          {
-            what: `Rehearsal at ${rehearsalId(rehearsal)}, there and back`,
-            result: rehearsalResult(parts),
-            attachments: [],
-          },
-        ]
-      : [],
+    isRehearsed || rehearsal.waived ? [{ ...rehearsalEvidence(rehearsal, parts), attachments: [] }] : [],
   rollbackPlan: hasInstructions(parts)
     ? inBothLanguages(upgradeReportMessages, ' ', (t) => t('rollbackByHand'))
     : `Step by step or from the snapshot, ${rehearsal.waived ? 'not' : 'as'} rehearsed; then all is measured as before`,

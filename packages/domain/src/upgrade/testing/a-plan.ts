@@ -4,7 +4,7 @@ const step = (id: string) => ({ id, run: `./${id}.sh`, undo: `./${id}.sh undo`, 
 
 /** A small valid plan, with optional overrides. */
 export const aPlan = (over: Partial<UpgradePlan> = {}): UpgradePlan => ({
-  version: 1,
+  version: 2,
   name: 'erp-1.1',
   release: { product: 'erp', version: '1.1.0' },
   risk: 'normal',

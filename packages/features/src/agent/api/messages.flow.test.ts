@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { OrderRefused } from '@perennial/connectors/upgrade/errors';
 import type { Order } from '@perennial/connectors/upgrade/ports';
 import { newKeyPair, signText } from '@perennial/domain/upgrade/agent/keys';
-import { signatureHeader } from '@perennial/domain/upgrade/agent/rules';
+import { protocolHeader, signatureHeader } from '@perennial/domain/upgrade/agent/rules';
 import { planHash } from '@perennial/domain/upgrade/plan/hash';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
@@ -66,7 +66,7 @@ test.each([
   const headers: Record<string, string> = signature === undefined ? {} : { [signatureHeader]: signature };
   const { status, json } = await world.as(undefined, 'POST', `/agents/north/${id}/messages`, {
     raw: text,
-    headers,
+    headers: { ...headers, [protocolHeader]: '5' },
   });
   expect([status, json.detail]).toEqual([401, expect.stringContaining(reason)]);
   expect(await recorded(id)).toEqual([`${reason} by us`]);
@@ -77,7 +77,7 @@ test('a message counts once; one of an agent that was revoked not at all', async
   const send = (text: string) =>
     world.as(undefined, 'POST', `/agents/north/${id}/messages`, {
       raw: text,
-      headers: { [signatureHeader]: signText(text, config.key) },
+      headers: { [signatureHeader]: signText(text, config.key), [protocolHeader]: '5' },
     });
   const text = say();
   expect((await send(text)).status).toBe(200);

@@ -118,7 +118,7 @@ export const agentMessageRoute = (app: App, deps: MessageDeps): void => {
     body: agentMessage,
     statuses: {
       200: 'Tasks, signed by the vendor',
-      401: 'The message is unsigned, stale or replayed, or the agent was revoked. A security event is recorded',
+      401: 'The message is unsigned, stale or replayed, or the agent was revoked, which is a security event. Or the agent is older than 0.3.0',
     },
     response: agentReply,
     handle: async (c) => {
@@ -138,11 +138,13 @@ export const agentMessageRoute = (app: App, deps: MessageDeps): void => {
       };
       const text = await readText(c);
       if (!isSignedBy(agent.publicKey, text, c.req.header(signatureHeader))) return refuse('unsigned');
+      if (!(Number(c.req.header(protocolHeader)) >= agentProtocol))
+        throw new DomainError('auth.invalid', msg('agent.tooOld', { id }));
       const message = parseJson(agentMessage, text);
       const refusal = await refusalOf(deps, agent, message);
       if (refusal) return refuse(refusal);
       const platform = /^\w{1,20}$/.exec(c.req.header(platformHeader) ?? '')?.[0];
-      await store.agents.seen(agent, now(), Number(c.req.header(protocolHeader)) || 1, platform);
+      await store.agents.seen(agent, now(), platform);
       for (const reason of message.refused) await note(reason, 'agent');
       for (const { notPlanned } of message.answers) if (notPlanned) await note('not-planned', 'agent');
       await store.agentTasks.answer(agent, message.answers);

@@ -7,7 +7,6 @@ import { aManualPlan } from '@perennial/domain/upgrade/testing/a-manual-plan';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { proposeCheckSet } from '../../check-set/actions/propose.ts';
 import { requestDrill } from '../../drill/actions/request.ts';
 import { productFile } from '../../product/model.ts';
 import { testForPlan } from '../../site-test/worker/test-site.ts';
@@ -69,16 +68,13 @@ test('an automated drill is refused', async () => {
   await expect(requestDrill({ store: withPolicy, now }, scope, site, {})).rejects.toThrow('runs on Windows');
 });
 
-test('a disk probe runs only in an agent that knows it', async () => {
-  const { site, scope, ...deps } = await aWindowsSite();
+test('a disk probe runs only in an agent', async () => {
   const probe = { how: 'disk', path: '/', timeoutMs: 10_000 };
   expect(await runProbe(probe, { localFolder: '/' })).toMatchObject({
     outcome: 'ok',
     value: expect.any(Number),
   });
   expect(await runProbe(probe, {})).toMatchObject({ outcome: 'refused' });
-  await deps.store.agents.seen({ tenant: scope.tenant, id: site.checkAgent }, deps.now(), 4);
-  await expect(proposeCheckSet(deps, scope, site, { checks: [{ probe }] })).rejects.toThrow('0.3.0 or newer');
 });
 
 test('SQL Server is refused by name', async () => {

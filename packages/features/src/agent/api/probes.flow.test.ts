@@ -31,18 +31,15 @@ beforeAll(async () => {
 afterAll(() => Promise.all([world.close(), server.stop()]));
 
 const start = async (options) => {
-  const { agents, agentTasks } = world.store;
+  const { agentTasks } = world.store;
   const { id, serve, open, close } = await aSiteAgent(world);
   onTestFinished(close);
   serve({ waitMs: 100, ...options });
   const signal = new AbortController().signal;
   await open().facts({ signal });
   const agent = {
-    box: {
-      give: (task) => agentTasks.give('north', { agent: id, site: 'acme-shanghai' }, task),
-      look: (task) => agentTasks.look('north', task),
-    },
-    protocol: async () => (await agents.find('north', id)).agent.protocol ?? 1,
+    give: (task) => agentTasks.give('north', { agent: id, site: 'acme-shanghai' }, task),
+    look: (task) => agentTasks.look('north', task),
   };
   const site = { planHash: planHash(plan), planVersion: 2, env: {}, deps: noDeps, target: open(), agent };
   return (probe, { whole, ...more } = {}) => measure(probe, { ...site, ...more }, { signal, whole });
@@ -89,26 +86,24 @@ test('an agent that lacks a setting names it, unless the worker can connect', as
   ]);
 });
 
-test('an agent of an earlier release is given no probe', async () => {
-  const fetch = async (url, { headers: { [protocolHeader]: _, ...headers }, ...init }) =>
-    world.app.request(url, { ...init, headers });
-  const run = await start({ fetch, site: { env: { DATABASE_URL: server.url } } });
-  expect((await run(database, direct)).value).toBe('template1');
-});
-
-test('a measurement has its codes, and still arrives after the vendor goes back to an earlier release', async () => {
-  let isEarlier = false;
+test('an agent older than 0.3.0 is refused by name', async () => {
+  const { id, serve, close } = await aSiteAgent(world);
+  onTestFinished(close);
+  const refusals = [];
   const fetch = async (url, init) => {
-    const fields = JSON.parse(init.body).answers.flatMap(({ measured = {} }) => Object.keys(measured));
-    if (isEarlier && fields.some((name) => !['value', 'pass', 'evidence', 'digest'].includes(name)))
-      return new Response('unknown field', { status: 422 });
-    const response = await world.app.request(url, init);
-    if (isEarlier) response.headers.delete(protocolHeader);
+    const response = await world.app.request(url, {
+      ...init,
+      headers: { ...init.headers, [protocolHeader]: '4' },
+    });
+    refusals.push([response.status, (await response.clone().json()).detail]);
     return response;
   };
-  const run = await start({ fetch, retryMs: 10 });
+  serve({ fetch });
+  await expect.poll(() => refusals[0]).toEqual([401, expect.stringContaining(`${id} is older than 0.3.0`)]);
+});
+
+test('a measurement has its codes', async () => {
+  const run = await start({});
   const text = msg('health.exitCode', { code: 127 });
   expect(await run(absent, { whole: true })).toEqual({ ...asEvidence(text), exitCode: 127 });
-  isEarlier = true;
-  expect(await run(absent, { whole: true })).toEqual({ evidence: text.message, exitCode: 127 });
 });

@@ -1,4 +1,4 @@
-import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
+import { type ChangeNotice, shownStart } from '@perennial/domain/change-notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
@@ -17,5 +17,9 @@ export const withCurrentSlots = async (
   const slots = postponed.flatMap(({ site, siteName = site, postponedTo: startsAt }) =>
     startsAt !== undefined && sites.includes(site) ? { siteName, startsAt } : [],
   );
-  return { ...notice, slots: slots.length > 0 ? slots : undefined };
+  return {
+    ...notice,
+    earliestStart: shownStart({ ...notice, slots }),
+    slots: slots.length > 0 ? slots : undefined,
+  };
 };

@@ -49,11 +49,6 @@ export const proposeCheckSet = async (
   const n = checksIn(content).length;
   if (n > probeLimits.checksPerSite)
     throw invalidField('', 'tooMany', msg('checkSet.tooMany', { max: probeLimits.checksPerSite }));
-  if (site.checkAgent && content.checks.some(({ probe }) => probe.how === 'disk')) {
-    // An earlier agent could not read the set, and would refuse all of its checks.
-    const { protocol } = (await store.agents.find(scope.tenant, site.checkAgent))?.agent ?? {};
-    if (protocol !== undefined && protocol < 5) throw invalidField('', 'agent', msg('probe.diskNeedsAgent'));
-  }
   const set = await store.checkSets.propose(scope, site, canonicalText(content));
   const { tenant, customer, no, version, hash } = set;
   const state = (await store.checkSets.get(scope, no))?.approval?.state;

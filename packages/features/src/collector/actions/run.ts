@@ -24,17 +24,14 @@ import { withDatabaseUrl } from '../../product/rules/site.ts';
 
 type Deps = Pick<LoopDeps, 'store' | 'connectors' | 'now'>;
 
-const firstProtocol = 5;
-
 const agentGap = async (
   { store, now }: Deps,
   tenant: string,
   { checkAgent }: Site,
 ): Promise<CollectorGap | undefined> => {
   if (checkAgent === undefined) return undefined;
-  const { seenAt = 0, protocol = 1, revokedAt } = (await store.agents.find(tenant, checkAgent))?.agent ?? {};
-  if (revokedAt !== undefined || now() - seenAt > agentSilentMs) return 'agentOffline';
-  return protocol < firstProtocol ? 'agentOutdated' : undefined;
+  const { seenAt = 0, revokedAt } = (await store.agents.find(tenant, checkAgent))?.agent ?? {};
+  return revokedAt !== undefined || now() - seenAt > agentSilentMs ? 'agentOffline' : undefined;
 };
 
 const contextOf = async ({ store, now }: Deps, tenant: string, site: Site): Promise<CollectorContext> => {

@@ -29,7 +29,7 @@ const body = z.strictObject({
 const toSign = ({ no, planHash }: MigrationRecord, blocker: Blocker | undefined): ToSign => {
   if (!blocker?.waivable || blocker.finding === undefined) throw ruleError('finding.none');
   const { finding, table, reason: evidence } = blocker;
-  const what = table === undefined ? finding : `${finding} (${table})`;
+  const what = table ?? finding;
   return {
     what: 'risk',
     record: riskRecord({ no, planHash, table, finding, evidence }),
@@ -67,10 +67,11 @@ export const acceptRiskRoute: Routes = (app, deps) => {
       const isIt = (one: { finding?: string; table?: string }) =>
         one.finding === finding && one.table === table;
       // Repeated after it took effect, the request names the same approval as the first time.
+      const blocker = record.blockers.find(isIt);
       const approval =
         given ??
-        record.risks.find(isIt)?.signedBy ??
-        (await signedFor(deps, scope, record, toSign(record, record.blockers.find(isIt)), receivedAt));
+        (blocker ? undefined : record.risks.findLast(isIt)?.signedBy) ??
+        (await signedFor(deps, scope, record, toSign(record, blocker), receivedAt));
       const accepted = { finding, approval, ...(table === undefined ? {} : { table }) };
       const after = await keyed(store, scope, record, { name: 'accept-risk', key, body: accepted }, (id) => {
         const head = { id, actor: scope.actor, receivedAt, requestId: scope.requestId };

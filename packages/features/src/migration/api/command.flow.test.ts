@@ -239,6 +239,15 @@ test('where the plan says so the old system is stopped within a window of its si
   const freeze = { id: freshName('freeze'), name: { zh: '盘点', en: 'Stocktaking' }, when, site: id };
   await store.registers.put(scope, 'freezes', [registers.freezes.parse(freeze)], undefined);
   expect(await call()).toMatchObject(refusal('window.closed'));
+  const drafted = await m.opened({
+    ...plan,
+    name: freshName('plan'),
+    target: { ...plan.target, connection: 'secret:OTHER' },
+    cutover,
+  });
+  expect((await post('ann', drafted, 'cutover', { checklist: [] })).json.detail).toContain(
+    'change freeze Stocktaking',
+  );
 });
 
 test('a reload restarts a run before its load, and afterwards opens one successor', async () => {

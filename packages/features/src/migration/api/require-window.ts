@@ -1,5 +1,6 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { refusedBy } from '@perennial/domain/errors';
+import { frozenSpans } from '@perennial/domain/freeze/frozen';
 import { nextWindow } from '@perennial/domain/freeze/windows';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -8,7 +9,7 @@ import { siteSchedule } from '@perennial/store/site/schedule';
 import type { Store } from '../../store.ts';
 
 /**
- * Where the plan says so, the old system is stopped within a maintenance window of its site, and never while a freeze holds.
+ * The old system is never stopped during a change freeze and, if the plan says so, only in a maintenance window of its site.
  * `at`: when the cut-over is called. @throws DomainError `migration.refused` with the instant from which it may be
  */
 export const requireWindow = async (
@@ -18,9 +19,20 @@ export const requireWindow = async (
   at: number,
 ): Promise<void> => {
   const stored = await store.migrations.plan(tenant, planHash);
-  if (!stored?.plan.cutover?.withinWindows) return;
   const schedule = await siteSchedule(store, scope, site);
   const freezeAt = at + countdownMs;
+  if (!stored?.plan.cutover?.withinWindows) {
+    const [frozen] = schedule ? frozenSpans(schedule, freezeAt, freezeAt + freezeMs) : [];
+    if (!schedule || !frozen) return;
+    const until = isoIn(schedule.windows.timeZone)(frozen.to);
+    const { en = '', zh = '' } = schedule.freezes.find(({ id }) => id === frozen.freeze)?.name ?? {};
+    const name = msg('rollout.freezeName', { en, zh });
+    throw refusedBy(
+      'migration.refused',
+      'window.closed',
+      msg('migration.duringFreeze', { site, name, until }),
+    );
+  }
   const window = schedule && nextWindow(schedule, freezeAt, freezeMs);
   if (window?.from === freezeAt) return;
   const iso = isoIn(schedule?.windows.timeZone ?? 'UTC');

@@ -141,14 +141,18 @@ export const availabilityRoutes: Routes = (app, deps) => {
       const only = readQuery().site;
       const [{ scope }, now] = [c.var, deps.now()];
       if (!coversPeriod(scope, now - 30 * dayMs, now)) return respond({ items: [] });
-      const sites = (await sitesOf(store, scope)).filter(({ id }) => id === (only ?? id));
+      const readable = await sitesOf(store, scope);
+      const sites = readable.filter(({ id }) => id === (only ?? id));
       const ids = sites.map(({ id }) => id);
       const [all, history, maintenance, outages, reported] = await Promise.all([
         store.monitors.list(scope.tenant, ids),
         availabilityAt(store, scope, sites, { from: now - 31 * dayMs, to: now }, { now }),
         maintenanceIn(deps, scope, sites, { from: now - dayMs, to: now + 14 * dayMs }),
         store.outages.within(scope.tenant, ids, { from: Infinity, to: Infinity }),
-        store.monitors.incidents(scope.tenant, ids),
+        store.monitors.incidents(
+          scope.tenant,
+          readable.map(({ id }) => id),
+        ),
       ]);
       const bySite = Map.groupBy(
         all.filter(({ settings }) => settings.enabled),
@@ -159,7 +163,9 @@ export const availabilityRoutes: Routes = (app, deps) => {
       );
       const items = sites.flatMap((site) => {
         const [own = [], spans] = [bySite.get(site.id), maintenance.get(site.id)];
-        const incidents = reported.filter((one) => one.site === site.id);
+        const incidents = reported.filter((one) =>
+          one.isSiteUnknown ? one.customer === site.customer && !site.staging : one.site === site.id,
+        );
         if (own.length === 0 && incidents.length === 0) return [];
         const monitors = own.map((one) => ({
           id: one.id,

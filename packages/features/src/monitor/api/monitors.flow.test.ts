@@ -553,6 +553,12 @@ test('a reported P1 incident shows in the status until it is resolved, whatever 
   await write({ state: 'resolved' });
   expect(await statusOf(site)).toMatchObject([{ state: 'up', incidents: [] }]);
 
+  const elsewhere = await storedTicket(world, 'P1', { ...incident, site: 'acme-shanghai' });
+  await elsewhere.write({ sources: { site: 'unknown' } });
+  for (const id of [site, 'acme-shanghai'])
+    expect(await statusOf(id)).toMatchObject([{ state: 'unknown', incidents: [{ ticket: elsewhere.no }] }]);
+  await elsewhere.write({ state: 'resolved' });
+
   const { site: unmonitored } = await aSite({});
   await storedTicket(world, 'P1', { ...incident, site: unmonitored, impact: 'module' });
   expect(await statusOf(unmonitored)).toMatchObject([{ state: 'degraded', monitors: [] }]);

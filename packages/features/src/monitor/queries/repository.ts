@@ -67,6 +67,8 @@ export const monitorRepository = (context: StoreContext, contractOf: KnownContra
           site: '$record.site',
           from: '$record.openedAt',
           impact: '$record.impact',
+          customer: '$record.customer',
+          isSiteUnknown: { $eq: ['$record.sources.site', 'unknown'] },
           workaroundAt: '$record.milestones.workaroundAt',
         })
         .toArray(),

@@ -3,9 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { builtInSteps } from '@perennial/domain/site-data/steps';
 import { refusalOfTask } from '@perennial/domain/upgrade/agent/authorize';
-import { needsCurrentAgent } from '@perennial/domain/upgrade/agent/compatibility';
 import { planHash, showPlan } from '@perennial/domain/upgrade/plan/hash';
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { defaultChecklist } from '../../health-check/rules/checklist.ts';
@@ -35,7 +33,7 @@ test('a version 2 plan takes its steps, checks and data from the product file', 
     recipe: {
       ...builtInSteps(plan.data),
       stop: { run: 'systemctl --user stop erp', undo: 'systemctl --user start erp' },
-      migrate: [{ run: 'current/bin/migrate', timeoutMs: 3_600_000 }],
+      migrate: [{ run: expect.stringContaining('current/bin/migrate'), timeoutMs: 3_600_000 }],
     },
     checks: [{ id: 'web', probe: { kind: 'http', path: '/login', expectText: '登录' } }],
     invariants: [{ id: 'stock', probe: { kind: 'sql' } }],
@@ -73,7 +71,6 @@ test('the vendor’s own commands can replace the built-in hold', () => {
   expect(resolve(fileWith(), { writers: { commands: [edi, edi] } }).faults).toMatchObject([
     { path: '/writers/commands/1/id' },
   ]);
-  expect(resolvingReader([]).readPlan(aPlan({ writers: {} })).faults).toMatchObject([{ path: '/writers' }]);
 });
 
 test('a rollback installs the old version', () => {
@@ -98,19 +95,8 @@ test('an agent runs the signed version command, and no other', () => {
   expect(refusal('cat VERSION')).toMatch(/plan/);
 });
 
-test('only a plan with newer fields needs a current agent', () => {
-  const page = (more) => aPlan({ checks: [{ id: 'web', probe: { kind: 'http', path: '/', ...more } }] });
-  const plans = [
-    page({ expectStatus: 200 }),
-    page({ expectStatus: [200] }),
-    page({ method: 'POST' }),
-    resolve(fileWith()).plan,
-  ];
-  expect(plans.map(needsCurrentAgent)).toEqual([false, true, true, true]);
-});
-
-test('the plan’s own parts take precedence, and a version 1 plan takes nothing', () => {
-  const own = { id: 'own', run: 'own', timeoutMs: 1 };
+test('the plan’s own parts take precedence, and a version 1 plan is refused', () => {
+  const own = { id: 'own', run: 'own "$PERENNIAL_DATABASES"', timeoutMs: 1 };
   expect(resolve(fileWith(), { recipe: { migrate: [own] }, invariants: [] }).plan).toMatchObject({
     recipe: { migrate: [own], apply: [{ id: 'install' }] },
     invariants: [],
@@ -118,8 +104,16 @@ test('the plan’s own parts take precedence, and a version 1 plan takes nothing
   expect(resolve(fileWith(), { recipe: { backup: own } }).faults).toMatchObject([
     { path: '/recipe/restoreCheck' },
   ]);
-  const old = aPlan({ release: { product: 'erp', version: '2.0.0' } });
-  expect(planHash(resolvingReader([fileWith()]).readPlan(old).plan)).toBe(planHash(old));
+  expect(resolve(fileWith(), { version: 1 }).faults).toMatchObject([{ path: '/version' }]);
+});
+
+test.each([
+  ['echo "$PERENNIAL_DB_NAME"', /^(.*\n)?erp\n(.*\n)?erp_002\n$/],
+  ['echo $PERENNIAL_DATABASES', /^erp erp_002\n$/],
+])('the migration %s reaches each covered database once', (migrate, output) => {
+  const [{ run }] = resolve(fileWith({ migrate })).plan.recipe.migrate;
+  const env = { PERENNIAL_DATABASES: 'erp\nerp_002', DATABASE_URL: 'postgres://a@localhost/erp' };
+  expect(execFileSync('/bin/bash', ['--norc', '-ec', run], { env, encoding: 'utf8' })).toMatch(output);
 });
 
 test('without a product file, the error says so, and the example’s own steps work', () => {

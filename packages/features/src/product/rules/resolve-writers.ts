@@ -1,3 +1,4 @@
+import { withoutDatabaseLoop } from '@perennial/domain/site-data/each-database';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import { upgradePlanFile } from '@perennial/domain/upgrade/plan/schema';
 import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
@@ -22,7 +23,9 @@ export const resolveWriters = (
   if (!success || !(written || ofProduct || (isDefault && engine))) return plan.writers;
   const given = { builtIn: isDefault, endSessions: true, ...ofProduct, ...written };
   const settings = { ...given, builtIn: given.builtIn && engine !== undefined };
-  const commands = scriptsIn(plan).flatMap(({ path, text }) => (runsUnderHold.test(path) ? text.trim() : []));
+  const commands = scriptsIn(plan).flatMap(({ path, text }) =>
+    runsUnderHold.test(path) ? withoutDatabaseLoop(text).trim() : [],
+  );
   // Sorted, because the order of a plan's fields must not change its hash.
   return { ...settings, steps: holdSteps(settings, engine, commands.sort().join('\n')) };
 };

@@ -3,7 +3,6 @@
 import { minuteMs } from '@perennial/domain/calendar/dates';
 import { isObject } from '@perennial/domain/input/is-object';
 import { memberOf } from '@perennial/domain/input/salvage';
-import { inEachDatabase } from '@perennial/domain/site-data/each-database';
 import type { SiteData } from '@perennial/domain/site-data/rules';
 import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
 import type { UpgradeParts } from '@perennial/domain/site-test/checks';
@@ -34,18 +33,6 @@ const stepOf = (id: keyof typeof stepDefaults, command: ProductCommands['install
   ...command,
 });
 
-const migrationOf = ({ eachDatabase, ...command }: NonNullable<ProductCommands['migrate']>): PlanStep => {
-  const step = stepOf('migrate', command);
-  if (!eachDatabase) return step;
-  const { run, check, undo } = step;
-  return {
-    ...step,
-    run: isInstruction(run) ? run : inEachDatabase(run),
-    ...(check && { check: inEachDatabase(check) }),
-    ...(typeof undo === 'string' && { undo: inEachDatabase(undo) }),
-  };
-};
-
 /** The shell expands both values before it assigns either. */
 const swapVersions = 'export PERENNIAL_TO="$PERENNIAL_FROM" PERENNIAL_FROM="$PERENNIAL_TO"';
 
@@ -65,7 +52,7 @@ export const recipeOf = (commands: ProductCommands): Partial<Recipe<PlanStep>> =
         isInstruction(install.run) ? install : { undo: `${swapVersions}\n${install.run}`, ...install },
       ),
     ],
-    migrate: migrate ? [migrationOf(migrate)] : [],
+    migrate: migrate ? [stepOf('migrate', migrate)] : [],
   };
 };
 

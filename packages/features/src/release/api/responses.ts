@@ -13,7 +13,6 @@ export const compatibilitySchema = model('Compatibility', {
       message: z.string(),
       remedy: z.string(),
       ...adviceFields,
-      zh: z.object({ message: z.string(), remedy: z.string() }),
       code: z.enum([
         'state',
         'platform',

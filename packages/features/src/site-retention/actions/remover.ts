@@ -1,5 +1,5 @@
 /** Reaches a site to remove what has expired there. */
-import { gatewayTo, openForPlan, upgradeAgent } from '@perennial/connectors/gateway/gateway';
+import { gatewayTo, openForPlan } from '@perennial/connectors/gateway/gateway';
 import { callTool } from '@perennial/connectors/upgrade/tools/call';
 import type { Site } from '@perennial/domain/register/schema';
 import type { RemoveCall } from '@perennial/domain/upgrade/agent/tool-call';
@@ -16,7 +16,6 @@ type Remover = {
   close: () => Promise<void>;
 };
 
-const firstProtocol = 5;
 const siteTimeoutMs = 10 * 60_000;
 
 /** Any signed plan of the site serves, because one that failed its rehearsal was never signed. */
@@ -35,8 +34,6 @@ export const openRemover = async (deps: LoopDeps, tenant: string, site: Site): P
   const { id } = site;
   if (!site.target) throw new CodedError(msg('rollout.noTarget', { id }));
   const gateway = gatewayTo(deps, tenant, site);
-  const protocol = await upgradeAgent(gateway)?.protocol();
-  if (protocol !== undefined && protocol < firstProtocol) throw new CodedError(msg('siteRetention.oldAgent'));
   const planHash = await signedPlanOf(deps.store, tenant, id);
   const { target, probed } = await openForPlan(gateway, { planHash, env: {} });
   const signal = AbortSignal.timeout(siteTimeoutMs);

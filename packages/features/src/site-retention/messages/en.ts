@@ -5,8 +5,6 @@ export const labels = {
 
 export const errors = {
   'siteRetention.ownGate': 'Perennial requests this approval itself, when a site’s safety copies expire.',
-  'siteRetention.oldAgent':
-    'The site’s agent is too old to remove backups, so nothing was removed. Update the agent.',
   'siteRetention.noSignedPlan': 'No upgrade plan of this site has been signed yet, so nothing was removed.',
 } as const;
 

@@ -8,7 +8,6 @@ export const labels = {
 
 export const errors = {
   'siteRetention.ownGate': '站点的回退前副本到期后，系统会自动发起此审批。',
-  'siteRetention.oldAgent': '站点代理版本过旧，不支持清理备份，未删除任何内容。请更新代理。',
   'siteRetention.noSignedPlan': '该站点还没有已签署的升级方案，未删除任何内容。',
 } satisfies Translation<typeof en.errors>;
 

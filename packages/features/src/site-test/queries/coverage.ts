@@ -1,6 +1,7 @@
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { type Coverage, noCoverage } from '@perennial/domain/site-data/coverage';
+import { claimsOf, type Neighbour } from '@perennial/domain/site-survey/databases';
 import { coverageFrom, listOf, mergeExclusions } from '@perennial/domain/site-survey/list';
 import type { SiteList, SiteSurvey } from '@perennial/domain/site-survey/model';
 import type { UpgradeParts } from '@perennial/domain/site-test/checks';
@@ -28,26 +29,40 @@ export const listFor = async (
     'sites',
     surveyed.map((one) => one.site),
   );
-  const neighbours = surveyed.filter((one) => registered.has(one.site));
+  // A neighbour with the same product may have been surveyed under other patterns.
+  const productOf = ({ release }: Neighbour): string | undefined => release?.split('@')[0];
+  const neighbours = surveyed
+    .filter((one) => registered.has(one.site))
+    .map((one) =>
+      one.release && productOf(one) === productOf(survey)
+        ? { ...one, claims: claimsOf({ cover: { databases: one.claims }, ...one }, declarations.data?.cover) }
+        : one,
+    );
   const list = listOf(
     survey,
-    { cover: declarations.data?.cover, exclude, holdsWriters: declarations.writers?.builtIn ?? false },
+    {
+      cover: declarations.data?.cover,
+      exclude,
+      holdsWriters: declarations.writers?.builtIn ?? false,
+      commands: declarations.writers?.commands?.map(({ id }) => id),
+    },
     { neighbours, peers },
   );
   return { list, coverage: coverageFrom(list, exclude) };
 };
 
-/** The site's latest survey under today's declarations. Returns undefined if it has none. */
+/** The site's latest survey under today's product file, or under a plan's declarations. Returns undefined if it has none. */
 export const currentList = async (
   store: Pick<Store, 'siteSurveys' | 'products' | 'registers'>,
   scope: Scope,
   site: Site,
+  ofPlan?: Declarations,
 ): Promise<Listed | undefined> => {
   const survey = await store.siteSurveys.get(scope.tenant, site.id);
   if (!survey) return undefined;
   const file = (await productOfSite(store, scope, site))?.file;
   const cover = site.target?.kind === 'agent' ? survey.cover : (site.cover ?? {});
-  return listFor(store, { ...survey, cover }, site, file ? upgradePartsOf(file) : {});
+  return listFor(store, { ...survey, cover }, site, ofPlan ?? (file ? upgradePartsOf(file) : {}));
 };
 
 export const coverageOfSite = async (

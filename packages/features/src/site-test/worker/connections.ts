@@ -12,34 +12,29 @@ import { byOutcome, failed, gatewayOf, passed, type Tested, type Trial } from '.
 
 const timeoutMs = 10_000;
 
-const tryAgent = async (
-  { store, scope, site, now }: Tested,
-  id: string,
-  isStrict: boolean,
-): Promise<TestResult> => {
+const tryAgent = async ({ store, scope, site, now }: Tested, id: string): Promise<TestResult> => {
   const { agent } = (await store.agents.find(scope.tenant, id)) ?? {};
   if (agent?.site !== site.id || agent.revokedAt !== undefined)
     return failed(msg('siteTest.noAgent', { id }));
   if (now() - (agent.seenAt ?? 0) > agentSilentMs) return failed(msg('siteTest.agentSilent', { id }));
-  if (isStrict && (agent.protocol ?? 1) < 2) return failed(msg('siteTest.agentOld'));
   return passed(msg('siteTest.agentPolls', { id }));
 };
 
-const tryTarget = async (tested: Tested, target: TargetRef, isStrict: boolean): Promise<TestResult> => {
-  if (target.kind === 'agent') return tryAgent(tested, target.id, isStrict);
+const tryTarget = async (tested: Tested, target: TargetRef, runsScripts: boolean): Promise<TestResult> => {
+  if (target.kind === 'agent') return tryAgent(tested, target.id);
   const { folder } = target;
   const { isWritable, hasBash } = await inspectFolder(gatewayOf(tested), target, tested.signal);
   if (!isWritable) return failed(msg('siteTest.noFolder', { folder }));
-  return isStrict && !hasBash
+  return runsScripts && !hasBash
     ? failed(msg('siteTest.noBash'))
     : passed(msg('siteTest.folderWritable', { folder }));
 };
 
-/** `isStrict`: the site is to run version 2 plans. */
-export const targetTrials = (tested: Tested, isStrict: boolean): Trial[] => {
+/** `runsScripts`: the site is upgraded by scripts. */
+export const targetTrials = (tested: Tested, runsScripts: boolean): Trial[] => {
   const { id, target } = tested.site;
-  if (target) return [{ id: 'target', run: () => tryTarget(tested, target, isStrict) }];
-  return isStrict ? [{ id: 'target', run: () => failed(msg('rollout.noTarget', { id })) }] : [];
+  if (target) return [{ id: 'target', run: () => tryTarget(tested, target, runsScripts) }];
+  return runsScripts ? [{ id: 'target', run: () => failed(msg('rollout.noTarget', { id })) }] : [];
 };
 
 const tryDatabase = async (
@@ -68,7 +63,7 @@ export const addressTrials = (tested: Tested): Trial[] => {
   const { site, signal } = tested;
   const { url, prometheus } = site;
   const route = checkRoute(gatewayOf(tested));
-  if ('agent' in route) return [{ id: 'checkAgent', run: () => tryAgent(tested, route.agent, false) }];
+  if ('agent' in route) return [{ id: 'checkAgent', run: () => tryAgent(tested, route.agent) }];
   const probes: Record<string, Probe> = {};
   if (url) {
     const { port, protocol } = new URL(url);

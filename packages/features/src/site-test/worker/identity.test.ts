@@ -16,7 +16,6 @@ const check = (agentWaitMs) => {
   const agentOf = (id) => ({
     id,
     site: id,
-    protocol: 5,
     seenAt: id === 'staging' || looks > 1 ? Date.now() : undefined,
   });
   const list = async () => {

@@ -1,7 +1,7 @@
 /** Checks that a site's routes all lead to one database, and that a staging site does not use a production one. */
 
 import { setTimeout as wait } from 'node:timers/promises';
-import { oldAgent, reachedDatabases } from '@perennial/connectors/gateway/identity';
+import { reachedDatabases } from '@perennial/connectors/gateway/identity';
 import type { Site } from '@perennial/domain/register/schema';
 import {
   compareRoutes,
@@ -86,7 +86,7 @@ export const checkNotProduction = async (check: IdentityCheck): Promise<TestResu
   if (unread.length === 0) return passed(msg('identity.ownDatabase'));
   const names = [...new Set(unread.map(({ site }) => nameOf(site)))];
   const listed = shorten(names.join(', '), 150);
-  const blocking = unread.find(({ site, found }) => isRelated(staging, site) && !found.includes(oldAgent));
+  const blocking = unread.find(({ site }) => isRelated(staging, site));
   if (!blocking) return warned(msg('identity.notCompared', { count: names.length, sites: listed }));
   const detail = blocking.found[0]?.failure ?? '';
   return notTried(msg('identity.unreachable', { sites: listed, site: blocking.site.id, detail }));

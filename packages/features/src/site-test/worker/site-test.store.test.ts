@@ -119,7 +119,7 @@ describe.skipIf(!systemPostgres)('at a site', () => {
     expect(world.database.state()).toBe(before);
   });
 
-  test('the survey warns of a writer that cannot be held, and spares both of the site’s accounts', async () => {
+  test('the survey fails for a writer that cannot be held, and spares both of the site’s accounts', async () => {
     const BACKUP_DATABASE_URL = world.database.url.replace(/erp:.*@/, 'site:site-password@');
     const surveyOf = async (target) => {
       const { open, deps, tenant } = await aSite({ file: { exclude: {} }, target, isSigned: false });
@@ -127,7 +127,7 @@ describe.skipIf(!systemPostgres)('at a site', () => {
       return { ...found, ...(await deps.store.siteSurveys.get(tenant, 'plant')) };
     };
     expect(await surveyOf({})).toMatchObject({
-      outcome: 'warning',
+      outcome: 'failed',
       evidence: expect.stringMatching(/not held.*: site/),
     });
     expect((await surveyOf({ env: { BACKUP_DATABASE_URL } })).items).toContainEqual({
@@ -149,6 +149,14 @@ describe.skipIf(!systemPostgres)('at a site', () => {
       home: { ...survey.home, database: 'books' },
     });
     expect((await open()).map(({ id }) => id)).not.toContain('survey');
+  });
+
+  test('a refused login fails the survey', async () => {
+    const { open } = await aSite({
+      row: { connection: 'env:WRONG', readOnlyConnection: undefined },
+      isSigned: false,
+    });
+    expect(await open()).toContainEqual(expect.objectContaining({ id: 'survey', outcome: 'failed' }));
   });
 
   test('a security query that cannot judge is a warning', async () => {
@@ -210,24 +218,17 @@ describe.skipIf(!systemPostgres)('at a site', () => {
     );
   });
 
-  test.each([
-    [1, []],
-    [2, [{ id: 'plant/upgrade/invariant/lots', waivable: true }]],
-  ])(
-    'before a version %i plan is signed, its failures are shown and its commands do not run',
-    async (version, findings) => {
-      const { deps, tenant, folder } = await aSite();
-      const plan = aPlan({
-        version,
-        checks: [{ id: 'own', probe: { kind: 'command', run: 'touch ran' } }],
-        regression: [],
-        invariants: [{ id: 'lots', probe: { kind: 'sql', query: 'SELECT typo' } }],
-      });
-      expect(await asActivity(() => testSites(testForPlan(deps), tenant, plan, ['plant']))).toMatchObject({
-        findings,
-        warnings: [{ message: expect.stringMatching(/plant.*typo/) }, { code: 'notTried' }],
-      });
-      expect(readdirSync(folder)).toEqual(['VERSION']);
-    },
-  );
+  test('before a plan is signed, its failures are shown and its commands do not run', async () => {
+    const { deps, tenant, folder } = await aSite();
+    const plan = aPlan({
+      checks: [{ id: 'own', probe: { kind: 'command', run: 'touch ran' } }],
+      regression: [],
+      invariants: [{ id: 'lots', probe: { kind: 'sql', query: 'SELECT typo' } }],
+    });
+    expect(await asActivity(() => testSites(testForPlan(deps), tenant, plan, ['plant']))).toMatchObject({
+      findings: [{ id: 'plant/upgrade/invariant/lots', waivable: true }],
+      warnings: [{ message: expect.stringMatching(/plant.*typo/) }, { code: 'notTried' }],
+    });
+    expect(readdirSync(folder)).toEqual(['VERSION']);
+  });
 });

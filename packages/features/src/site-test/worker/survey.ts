@@ -1,10 +1,19 @@
 /** Surveys a site and stores the result. It only reads, and opens no database that the site does not cover. */
+
 import { type Route, type SurveyOptions, surveyRoutes, unread } from '@perennial/connectors/gateway/survey';
 import { releaseId } from '@perennial/domain/release/rules';
 import { claimsOf } from '@perennial/domain/site-survey/databases';
+import { itemsIn } from '@perennial/domain/site-survey/list';
 import { continued, type SiteSurvey } from '@perennial/domain/site-survey/model';
 import type { Findings, SurveyAnswer } from '@perennial/domain/site-survey/schema';
-import { coveredLines, gapLines, missingLines, type Reader } from '@perennial/domain/site-survey/text';
+import {
+  coveredLines,
+  decisionLines,
+  gapLines,
+  missingLines,
+  type Reader,
+  unknownLines,
+} from '@perennial/domain/site-survey/text';
 import type { TestResult } from '@perennial/domain/site-test/rules';
 import { english, msg, multiline } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
@@ -67,7 +76,7 @@ const outline = async (
   return { survey, earlier, route };
 };
 
-/** A pattern may match a database of a site that nobody has surveyed yet, so those sites are located first. */
+/** Another database may belong to a site that nobody has surveyed yet, so those sites are located first. */
 const locateOthers = async (surveying: Surveying, subject: SurveySubject): Promise<void> => {
   const { store, scope, site: own } = surveying;
   const located = new Set([own.id, ...(await store.siteSurveys.located(scope.tenant))]);
@@ -118,7 +127,9 @@ export const surveySite = async (surveying: Surveying, subject: SurveySubject): 
   const { survey, earlier, route } = await outline(surveying, subject);
   const covered = async (): Promise<string[]> =>
     (await listFor(store, survey, site, subject)).coverage.databases;
-  if (survey.claims.length > 0 && (await covered()).length > 1) await locateOthers(surveying, subject);
+  const { list, coverage } = await listFor(store, survey, site, subject);
+  if (coverage.databases.length > 1 || (!site.staging && itemsIn(list, 'databases', 'uncovered').length > 0))
+    await locateOthers(surveying, subject);
   const parts = [survey, ...(route ? await readDatabases(route, await covered()) : [])];
   const whole = continued(earlier, {
     ...survey,
@@ -129,9 +140,9 @@ export const surveySite = async (surveying: Surveying, subject: SurveySubject): 
   return whole;
 };
 
-/** A gap is only a warning, so that sites which declare nothing are still upgraded. A declaration without effect fails. */
+/** Fails for an open decision, and for a declaration without effect. Any other gap is a warning. */
 export const judgeSurvey = (
-  { target, cover }: Surveying['site'],
+  { target, cover, staging }: Surveying['site'],
   { list }: Listed,
   reader: Reader,
 ): TestResult => {
@@ -139,17 +150,22 @@ export const judgeSurvey = (
     return failed(msg('coverage.atAgent'));
   const gaps = gapLines(list, reader);
   if (gaps.length === 0) return passed(multiline([msg('coverage.complete'), ...coveredLines(list)]));
-  return (missingLines(list).length > 0 ? failed : warned)(multiline([...gaps, ...coveredLines(list)]));
+  const decisions = staging ? [] : decisionLines(list);
+  const judge = decisions.length + missingLines(list).length > 0 ? failed : warned;
+  return judge(multiline([...decisions, ...gaps, ...coveredLines(list)]));
 };
 
 export const surveyTrial = (surveying: Surveying, subject: SurveySubject, reader: Reader): Trial => ({
   id: 'survey',
   run: async () => {
     const { store, site } = surveying;
-    return judgeSurvey(
-      site,
-      await listFor(store, await surveySite(surveying, subject), site, subject),
-      reader,
+    const survey = await surveySite(surveying, subject);
+    const listed = await listFor(store, survey, site, subject);
+    const isRefused = survey.unknown.some(
+      ({ kind, error }) => kind === 'databases' && error && error !== english('siteTest.noConnection'),
     );
+    return subject.data?.engine && isRefused
+      ? failed(multiline(unknownLines(listed.list)))
+      : judgeSurvey(site, listed, reader);
   },
 });

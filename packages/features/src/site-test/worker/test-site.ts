@@ -58,7 +58,7 @@ export const testSite = (deps: TestDeps, request: SiteTestRequest): Promise<Test
         : []),
       ...addressTrials(tested),
       ...(scripts.length > 0 ? [{ id: 'syntax', run: () => trySyntax(scripts) }] : []),
-      ...(file && parts ? upgradeTrials(tested, { ...parts, version: 2, product: file.product }) : []),
+      ...(file && parts ? upgradeTrials(tested, { ...parts, product: file.product }) : []),
       platformTrial(
         tested,
         file && { ...parts, recipe: wholeRecipeOf(file) },
@@ -75,10 +75,10 @@ export const testForPlan =
     test(deps, request, AbortSignal.any([signal, AbortSignal.timeout(siteTestMs)]), (registered) => {
       const plan = planAt(signedPlan, registered.site);
       const hasShell = !isScriptless(signedPlan);
-      const { version, data, release } = plan;
-      const tested = version === 2 ? withDatabase(registered) : registered;
+      const { data, release } = plan;
+      const tested = withDatabase(registered);
       return [
-        ...targetTrials(tested, version === 2 && hasShell),
+        ...targetTrials(tested, hasShell),
         ...(data?.engine && tested.site.target?.kind !== 'agent' ? databaseTrials(tested, data.engine) : []),
         ...identityTrials(tested),
         ...(hasShell && isSurveyed(plan)

@@ -13,12 +13,11 @@ import {
 import { siteTestMs, type TestResult } from '@perennial/domain/site-test/rules';
 import { evaluateHealth, type Measurement, withoutBaseline } from '@perennial/domain/upgrade/health/rules';
 import { evaluateVersion, printedVersion } from '@perennial/domain/upgrade/health/version';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { asEvidence, evidenceIn, msg, type Text } from '@perennial/messages/message';
 import { tryTables } from './tables.ts';
 import { failed, gatewayOf, notTried, passed, type Tested, type Trial, tryCheck, warned } from './trial.ts';
 
-type Subject = UpgradeParts & Pick<UpgradePlan, 'version'> & { product: string };
+type Subject = UpgradeParts & { product: string };
 
 const measurementOf = ({ probe, part }: ReadingCheck, result: ProbeResult): Measurement => {
   const { outcome, tookMs, output, rows } = result;
@@ -49,9 +48,8 @@ const judge = (check: ReadingCheck, measured: Measurement, installed: string): T
   return (result?.verdict === 'passed' ? passed : failed)(result ? evidenceIn(result) : evidence);
 };
 
-const fromWorker = (tested: Tested, planVersion: Subject['version'], installed = ''): ProbedSite =>
+const fromWorker = (tested: Tested, installed = ''): ProbedSite =>
   forUnsignedPlan(gatewayOf(tested), {
-    planVersion,
     env: { PERENNIAL_SITE: tested.site.id, PERENNIAL_FROM: installed, PERENNIAL_TO: installed },
   });
 
@@ -60,24 +58,15 @@ const tablesTrial = (tested: Tested, plan: Subject): Trial => ({
   run: () =>
     tested.site.target?.kind === 'agent'
       ? notTried(msg('siteTest.tablesAtAgent'))
-      : tryTables({ plan, probed: fromWorker(tested, plan.version), signal: tested.signal }, siteTestMs),
+      : tryTables({ plan, probed: fromWorker(tested), signal: tested.signal }, siteTestMs),
 });
 
-const tryOne = async (
-  tested: Tested,
-  { version, product }: Subject,
-  check: ReadingCheck,
-): Promise<TestResult> => {
+const tryOne = async (tested: Tested, { product }: Subject, check: ReadingCheck): Promise<TestResult> => {
   const { site, signal } = tested;
   const { kind } = check.probe;
   const installed = site.installed?.find((one) => one.product === product)?.version ?? '';
   const siteCheck = siteCheckOf(check);
-  if (
-    siteCheck &&
-    site.target?.kind === 'agent' &&
-    !site.checkAgent &&
-    (version === 2 || kind !== 'sql' || !(site.readOnlyConnection ?? site.connection))
-  )
+  if (siteCheck && site.target?.kind === 'agent' && !site.checkAgent)
     return notTried(msg('siteTest.needsCheckAgent'));
   if (siteCheck && (kind === 'command' || site.checkAgent)) {
     const inputs = kind === 'command' ? [site.id, installed] : [];
@@ -88,7 +77,7 @@ const tryOne = async (
       inputs,
     );
   }
-  const probed = fromWorker(tested, version, installed);
+  const probed = fromWorker(tested, installed);
   return judge(
     check,
     await measure(check.probe, probed, { signal, whole: check.part === 'invariant' }),

@@ -3,6 +3,8 @@ export const errors = {
     'Enter a URL such as mysql://erp:PASSWORD@localhost/erp. Write # ? / and @ in the password as %23 %3F %2F and %40',
   'upgradeSetup.future': 'The date must not be in the future',
   'upgradeSetup.windowFormat': 'Enter days and times, such as "sat,sun 22:00-04:00" or "daily 01:00-05:00"',
+  'upgradeSetup.undecided':
+    'A rollback would miss {names}. Exclude each on the site’s page, or cover it: in the product if its name follows from the site’s database, and otherwise in the site’s own `cover`, which an agent has in its file. Then test the site again',
   'upgradeSetup.underWay': 'It is already in upgrade {no}. Continue or abort that one',
   'upgradeSetup.excludedBefore': 'The plan of {no} excluded it. Name the site to include it',
   'upgradeSetup.noStaging': 'There is nowhere to rehearse {product}. Connect a staging site first.',
@@ -96,7 +98,6 @@ export const cli = {
   'ask.folders': 'Folders of users’ files, to back up',
   'ask.volatile': 'Tables that the ERP writes by itself, such as sessions',
   'ask.databases': "Further account sets, such as '{db}'_0*, where '{db}' is the site’s own database",
-  'ask.eachDatabase': 'Run the migration once for each, with its DATABASE_URL? (yes or no)',
   'coverCommand': 'To include further account sets: perennial upgrade setup product',
   'ask.window': 'Maintenance window, such as sat 22:00-04:00',
   'ask.database': 'URL of the database, as its owner; it goes only into the agent’s file',

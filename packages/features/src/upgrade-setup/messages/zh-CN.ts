@@ -6,6 +6,8 @@ export const errors = {
     '请按 mysql://erp:密码@localhost/erp 的格式填写。密码中的 # ? / @ 须写作 %23 %3F %2F %40',
   'upgradeSetup.future': '日期不能晚于今天',
   'upgradeSetup.windowFormat': '请填写星期和时间，如“周六,周日 22:00-04:00”或“每天 01:00-05:00”',
+  'upgradeSetup.undecided':
+    '回退时无法恢复 {names}。请在站点页面排除，或将其纳入：名称由主库名派生的账套写在产品设置中，其余写在该站点自己的 `cover` 中（使用代理时写在代理配置文件中）。之后重新测试该站点',
   'upgradeSetup.underWay': '已在升级 {no} 中，请继续或中止该升级',
   'upgradeSetup.excludedBefore': '{no} 的方案排除了该站点；如需升级，请指定该站点',
   'upgradeSetup.noStaging': '{product} 还没有可用于演练的环境，请先接入测试系统。',
@@ -94,7 +96,6 @@ export const cli = {
   'ask.folders': '需要备份的附件目录',
   'ask.volatile': 'ERP 自动写入的表，如会话表',
   'ask.databases': "其他账套的数据库，如 '{db}'_0*（'{db}' 代表站点的主库名）",
-  'ask.eachDatabase': '是否对每个账套各执行一次升级命令，依次传入其 DATABASE_URL（yes 或 no）',
   'coverCommand': '如需纳入其他账套：perennial upgrade setup product',
   'ask.window': '维护窗口，如 周六 22:00-04:00',
   'ask.database': '数据库所有者连接串（只写入代理的配置文件）',

@@ -1,12 +1,15 @@
 /** Chooses the sites of a drafted plan. */
+
 import { invalidField } from '@perennial/domain/errors';
 import { readYaml } from '@perennial/domain/input/yaml/edit';
 import { type Release, releaseId } from '@perennial/domain/release/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { undecidedIn } from '@perennial/domain/site-survey/list';
 import { checkUpgrade, chosenSites } from '@perennial/domain/upgrade/check/check';
 import type { KnownSite, UpgradeFacts } from '@perennial/domain/upgrade/check/facts';
+import { isScriptless } from '@perennial/domain/upgrade/manual/scriptless';
 import type { SiteSelection } from '@perennial/domain/upgrade/plan/rules';
-import { validPlanFields } from '@perennial/domain/upgrade/plan/valid-fields';
+import { type ValidPlanFields, validPlanFields } from '@perennial/domain/upgrade/plan/valid-fields';
 import type { Rehearsal } from '@perennial/domain/upgrade/rehearsal/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { msg, type Text } from '@perennial/messages/message';
@@ -16,17 +19,17 @@ import { everyItem } from '@perennial/store/every-item';
 import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
 import { productsOf } from '../../product/queries/of-site.ts';
 import { resolvePlan } from '../../product/rules/resolve-plan.ts';
+import { currentList } from '../../site-test/queries/coverage.ts';
 import type { Store } from '../../store.ts';
-import { draftPlan, type LastPlan } from '../rules/draft.ts';
+import { draftPlan, type LastPlan, lastPlanFor } from '../rules/draft.ts';
 import { rehearsalFor, stagingRemedy } from '../rules/rehearsal.ts';
 
-/** `upgrades`: newest first. */
-const lastPlanOf = async (
-  store: Store,
-  [newest]: readonly UpgradeRecord[],
-): Promise<LastPlan | undefined> => {
-  const stored = newest && (await store.upgrades.plan(newest.tenant, newest.planHash));
-  return stored && { no: newest.no, plan: stored.plan, written: readYaml(stored.text) };
+const plansOf = async (store: Store, upgrades: readonly UpgradeRecord[]): Promise<LastPlan[]> => {
+  const plans = upgrades.map(async ({ tenant, no, planHash }) => {
+    const stored = await store.upgrades.plan(tenant, planHash);
+    return stored ? [{ no, plan: stored.plan, written: readYaml(stored.text) }] : [];
+  });
+  return (await Promise.all(plans)).flat();
 };
 
 /** The sites that unfinished upgrades of the release still have to work on, each with that upgrade. */
@@ -62,6 +65,23 @@ const filtersOf = ({ customers, rings, except }: SiteSelection, { sites }: Upgra
   };
 };
 
+/** Asked before the plan exists, because covering a database changes the plan. */
+const openDecisions = async (
+  store: Store,
+  scope: Scope,
+  id: string,
+  plan: ValidPlanFields,
+): Promise<Text | undefined> => {
+  const site =
+    plan.data &&
+    plan.recipe &&
+    !isScriptless({ recipe: plan.recipe }) &&
+    (await store.registers.get(scope, 'sites', id));
+  const listed = site && (await currentList(store, scope, site, plan));
+  const names = listed ? undecidedIn(listed.list).map(({ name }) => name) : [];
+  return names.length > 0 ? msg('upgradeSetup.undecided', { names: names.slice(0, 10) }) : undefined;
+};
+
 type Request = { release: Release; sites: string[] | undefined; locale: Locale; now: number };
 type Drafted = { text: string; basedOn: string | undefined; leftOut: Map<string, Text> };
 
@@ -77,12 +97,18 @@ export const draftUpgrade = async (store: Store, scope: Scope, request: Request)
   if (unknown !== undefined) throw invalidField('/sites', 'unknown', msg('site.notFound', { site: unknown }));
   const files = products.filter(({ id }) => id === release.product).map(({ file }) => file);
   const upgrades = allUpgrades.filter((one) => one.release.product === release.product);
-  const last = await lastPlanOf(store, upgrades);
-  const filters = request.sites || !last ? {} : filtersOf(last.plan.select, facts);
+  const plans = await plansOf(store, upgrades);
 
   const wanted = chosenSites({ release, select: { sites: request.sites } }, facts);
   if (wanted.length === 0)
     throw invalidField('', 'nobody', msg('upgradeSetup.allUpgraded', { id: releaseId(release) }));
+  const last = lastPlanFor(
+    wanted,
+    plans,
+    facts,
+    files.some(({ commands }) => commands),
+  );
+  const filters = request.sites || !last ? {} : filtersOf(last.plan.select, facts);
   const filtered = new Set(
     chosenSites({ release, select: { ...filters, sites: request.sites } }, facts).map(({ id }) => id),
   );
@@ -94,12 +120,14 @@ export const draftUpgrade = async (store: Store, scope: Scope, request: Request)
     draftPlan({ release, sites, filters, rehearsal: rehearsalOf(sites), last, locale });
 
   // The plan check decides which sites can take the release.
-  const findings = checkUpgrade(validPlanFields(resolvePlan(readYaml(draftFor(wanted)), files)), facts);
+  const plan = validPlanFields(resolvePlan(readYaml(draftFor(wanted)), files));
+  const findings = checkUpgrade(plan, facts);
   const leftOut = new Map<string, Text>();
   for (const [i, { id }] of wanted.entries()) {
     const why = filtered.has(id)
       ? (underWay.get(id) ??
-        findings.find(({ level, path }) => level === 'error' && path === `/select/sites/${i}`))
+        findings.find(({ level, path }) => level === 'error' && path === `/select/sites/${i}`) ??
+        (await openDecisions(store, scope, id, plan)))
       : msg('upgradeSetup.excludedBefore', { no: last?.no ?? '' });
     if (why) leftOut.set(id, why);
   }
@@ -110,7 +138,10 @@ export const draftUpgrade = async (store: Store, scope: Scope, request: Request)
   }
   const { site: rehearsed } = rehearsalOf(sites);
   const staging = facts.sites.find((site) => site.staging && site.id === rehearsed);
-  const remedy = staging && stagingRemedy(release, staging, upgrades);
+  const rehearsedThere = upgrades.filter(
+    ({ terms }) => terms.rehearsal === rehearsed && !terms.rehearsalGate,
+  );
+  const remedy = staging && stagingRemedy(release, staging, rehearsedThere);
   if (remedy) throw invalidField('', 'rehearsal', remedy);
   return { text: draftFor(sites), basedOn: last?.no, leftOut };
 };

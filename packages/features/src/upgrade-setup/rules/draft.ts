@@ -1,6 +1,10 @@
 /** Drafts an upgrade plan from the product's last plan, or else from defaults. */
+
 import { yamlOf } from '@perennial/domain/input/yaml/edit';
 import type { Release, ReleaseRef } from '@perennial/domain/release/rules';
+import type { KnownSite, UpgradeFacts } from '@perennial/domain/upgrade/check/facts';
+import { hasInstructions } from '@perennial/domain/upgrade/manual/scripted';
+import { isScriptless } from '@perennial/domain/upgrade/manual/scriptless';
 import type { SiteSelection, UpgradePlan, WavePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { Rehearsal } from '@perennial/domain/upgrade/rehearsal/rules';
 import { divide, type RingedSite } from '@perennial/domain/upgrade/waves/rules';
@@ -26,6 +30,26 @@ const reusedFields = [
   'stages',
   'noticeMs',
 ] satisfies (keyof UpgradePlan)[];
+
+const runsScripts = ({ hasTarget, isWindows }: KnownSite): boolean => hasTarget && !isWindows;
+
+/**
+ * The newest of `plans` that was made for sites which are upgraded as these are: by scripts, or by people.
+ * If there is none, the product file's commands come before a plan of the other kind.
+ */
+export const lastPlanFor = (
+  chosen: readonly KnownSite[],
+  plans: readonly LastPlan[],
+  { sites }: Pick<UpgradeFacts, 'sites'>,
+  hasCommands: boolean,
+): LastPlan | undefined => {
+  const isByHand = ({ plan }: LastPlan): boolean =>
+    isScriptless(plan) ||
+    (hasInstructions(plan) &&
+      !sites.some((site) => runsScripts(site) && (plan.select.sites?.includes(site.id) ?? true)));
+  const fitting = plans.find((one) => isByHand(one) !== chosen.some(runsScripts));
+  return fitting ?? (hasCommands ? undefined : plans[0]);
+};
 
 export const planNameOf = ({ product, version }: ReleaseRef): string =>
   `${product}-${version}`
@@ -75,7 +99,7 @@ export const draftPlan = ({ release, sites, filters, rehearsal, last, locale }: 
   const { product, version, title } = release;
   const policy = last?.plan.risk === 'emergency' ? undefined : last?.plan.approvals?.plan;
   return yamlOf({
-    version: last?.plan.version ?? 2,
+    version: 2,
     name: planNameOf(release),
     release: { product, version },
     risk: 'normal',

@@ -4,7 +4,7 @@ import { isScriptless } from '@perennial/domain/upgrade/manual/scriptless';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { Store } from '../../store.ts';
 
-/** Writes the release's uploaded files into a version 2 plan, so that the signatures bind their hashes. */
+/** Writes the release's uploaded files into a plan, so that the signatures bind their hashes. */
 export const withUploadedArtefacts = async (
   store: Store,
   scope: Scope,
@@ -13,8 +13,7 @@ export const withUploadedArtefacts = async (
   // A plan that was copied from another upgrade lists the files of another release.
   const { artefacts: _copied, ...written } = plan;
   // Files are delivered through a shell, for scripts.
-  const release =
-    plan.version === 1 || isScriptless(plan) ? undefined : await store.releases.get(scope, plan.release);
+  const release = isScriptless(plan) ? undefined : await store.releases.get(scope, plan.release);
   const uploaded = await Promise.all(
     (release?.artefacts ?? []).map(async ({ name, sha256 }) => {
       const { complete, received: bytes } = await store.artefacts.upload(scope.tenant, sha256);

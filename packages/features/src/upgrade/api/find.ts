@@ -7,6 +7,7 @@ import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { msg } from '@perennial/messages/message';
 import type { IntakeDeps, UpgradeDeps } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
+import { readUpgrade, type ShownUpgrade } from '../queries/own-part.ts';
 
 export const tag = 'Upgrades';
 
@@ -17,6 +18,13 @@ export const findUpgrade = async (
   no: string,
 ): Promise<UpgradeRecord> => {
   const record = await upgrades.get(scope, no);
+  if (!record) throw notFound(msg('upgrade.notFound', { no }));
+  return record;
+};
+
+/** Also finds a customer's part of an upgrade that has other customers. */
+export const findShownUpgrade = async (store: Store, scope: Scope, no: string): Promise<ShownUpgrade> => {
+  const record = await readUpgrade(store, scope, no);
   if (!record) throw notFound(msg('upgrade.notFound', { no }));
   return record;
 };

@@ -12,7 +12,6 @@ import {
   type planBody,
   planBodyReader,
 } from '@perennial/feature-kit/http/plan-body';
-import { withZh } from '@perennial/messages/localize';
 import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
 import type { Context } from 'hono';
 import type { z } from 'zod';
@@ -57,7 +56,7 @@ export const faultsAmong = (findings: readonly PlanFinding[]): FieldFault[] =>
     .map(({ path, code, line, ...finding }) => ({
       path,
       code,
-      ...withZh(withRemedy(finding)),
+      ...withRemedy(finding),
       ...(line === undefined ? {} : { line }),
     }));
 

@@ -7,7 +7,8 @@ import { everyItem } from '@perennial/store/every-item';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { runEntitlements } from '../../entitlement/api/index.ts';
-import { findUpgrade, tag } from './find.ts';
+import { readUpgrade } from '../queries/own-part.ts';
+import { findShownUpgrade, findUpgrade, tag } from './find.ts';
 import { upgradeDetailSchema, upgradeSchema } from './responses.ts';
 import { upgradeView } from './view.ts';
 
@@ -35,7 +36,7 @@ export const readRoutes: Routes = (app, { store, urls }) => {
     path: '/v1/upgrades',
     permission: 'upgrade.read',
     summary: 'List upgrades, newest first',
-    description: 'A customer sees only those that involve no other customer.',
+    description: 'Of one that has other customers too, a customer gets its own part.',
     tag,
     query,
     response: page(upgradeSchema),
@@ -43,13 +44,18 @@ export const readRoutes: Routes = (app, { store, urls }) => {
       const { limit, state, open, release, cursor } = readQuery();
       const { items, nextCursor } = await store.upgrades.list(c.var.scope, {
         limit,
+        withShared: true,
         ...(state === undefined ? {} : { state }),
         ...(open === undefined ? {} : { open }),
         ...(release === undefined ? {} : { release }),
         ...(cursor === undefined ? {} : { cursor }),
       });
+      const { scope } = c.var;
+      const shown = await Promise.all(
+        items.map((one) => (scope.customer ? readUpgrade(store, scope, one.no) : one)),
+      );
       return respond({
-        items: items.map((record) => upgradeView(record, urls)),
+        items: shown.flatMap((record) => (record ? upgradeView(record, urls) : [])),
         ...(nextCursor ? { nextCursor } : {}),
       });
     },
@@ -64,7 +70,8 @@ export const readRoutes: Routes = (app, { store, urls }) => {
     tag,
     response: upgradeDetailSchema,
     handle: async (c, { respond }) => {
-      const record = await findUpgrade(store, c.var.scope, c.req.param('no'));
+      const record = await findShownUpgrade(store, c.var.scope, c.req.param('no'));
+      if (record.isPart) return respond(upgradeView(record, urls));
       const found = await store.upgrades.warnings(record);
       const warnings = found.find(({ planHash }) => planHash === record.planHash);
       const moved = await everyItem((next) =>

@@ -30,7 +30,6 @@ export const upgradeWarningSchema = model('UpgradeWarning', {
   message: z.string(),
   path: z.string(),
   code: z.string(),
-  zh: z.object({ message: z.string(), remedy: z.string() }),
   remedy: z.string(),
   ...adviceFields,
 });

@@ -87,6 +87,10 @@ export const upgradeSchema = model('Upgrade', {
   state: z.enum(runStates),
   phase: z.enum(upgradePhases),
   customer: z.string().optional(),
+  isPart: z
+    .literal(true)
+    .optional()
+    .describe('It has other customers too, so only the reader’s own sites are shown'),
   metered: z.literal(true).optional(),
   serviceRequest: customerRecordSchema.optional(),
   release: productVersionSchema,

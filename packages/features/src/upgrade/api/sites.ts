@@ -5,7 +5,7 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { withRemovals } from '../queries/removals.ts';
-import { findSite, findUpgrade, tag } from './find.ts';
+import { findShownUpgrade, findSite, tag } from './find.ts';
 import { siteUpgradeDetailSchema, siteUpgradeSchema } from './site-responses.ts';
 import { siteView } from './view.ts';
 
@@ -28,7 +28,7 @@ export const siteRoutes: Routes = (app, { store, urls }) => {
     handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { limit, wave, state, cursor } = readQuery();
-      const { no } = await findUpgrade(store, scope, c.req.param('no'));
+      const { no } = await findShownUpgrade(store, scope, c.req.param('no'));
       const { items, nextCursor } = await store.siteUpgrades.list(scope, no, {
         limit,
         ...(wave === undefined ? {} : { wave }),

@@ -1,3 +1,4 @@
+import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { fleetPlan } from '@perennial/testkit/flow/fleet';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
@@ -183,7 +184,7 @@ test('who may read an upgrade reads the warnings of the plan it follows; the rep
   const record = await openUpgrade(store, r.lead, { now: clock.now, name: freshName('plan') });
   const at = Date.UTC(2026, 0, 5, 1);
   const words = { message: 'it is rehearsed from 1.0.0 only', remedy: 'rehearse from those, too' };
-  const item = { path: '/rehearsal/site', code: 'rehearsal', ...words, zh: words };
+  const item = { path: '/rehearsal/site', code: 'rehearsal', ...words };
   const before = { planHash: 'before', at: at - 1, total: 0, items: [] };
   await store.upgrades.noteWarnings(record, before);
   expect((await say('ann', 'GET', `/${record.no}`)).json.warnings).toBeUndefined();
@@ -205,6 +206,29 @@ test('of the vendor only engineers and leads operate; what was found leads and Q
     expect((await say(by, 'POST', `/${no}/start`, {})).status).toBe(403);
   expect((await say('ann', 'POST', `/${no}/accept`, { finding: 'f', reason: 'r' })).status).toBe(403);
   expect((await say('owen', 'GET', `/${no}`)).status).toBe(200);
+  expect((await say('bo', 'GET', `/${no}`)).status).toBe(404);
+});
+
+test('an owner reads their own part of an upgrade that has other customers too', async () => {
+  const { store, clock } = r.world;
+  const no = await store.upgrades.nextNumber(r.lead.tenant);
+  const opening = anUpgrade({ tenant: r.lead.tenant, no, plan: plan() }, clock.now);
+  await store.upgrades.open(r.lead, opening);
+  const place = { wave: 1, from: '1.0.0', to: '1.1.0' };
+  const sites = [
+    { site: 'fleet-one', customer: 'acme', ...place },
+    { site: 'secret-plant', customer: 'secret-rival', ...place },
+  ];
+  await store.siteUpgrades.plan(r.lead.tenant, no, { planHash: opening.plan.hash, sites, reason: 'test' });
+  const pages = await Promise.all(['', `/${no}`, `/${no}/sites`].map((path) => say('owen', 'GET', path)));
+  expect(pages.map(({ json }) => json)).toMatchObject([
+    { items: expect.arrayContaining([expect.objectContaining({ no })]) },
+    { isPart: true, sites: { total: 1 } },
+    { items: [{ site: 'fleet-one' }] },
+  ]);
+  expect(JSON.stringify(pages)).not.toContain('secret-');
+  for (const path of ['plan', 'report', 'progress'])
+    expect((await say('owen', 'GET', `/${no}/${path}`)).status).toBe(404);
   expect((await say('bo', 'GET', `/${no}`)).status).toBe(404);
 });
 

@@ -22,6 +22,8 @@ export const upgrade = {
   'upgradeForm.when': 'When',
   'upgradeForm.inWindow': 'Next maintenance window',
   'upgradeForm.now': 'Now',
+  'upgradeForm.retryWhat':
+    'Repeats the blocked step, or upgrades the failed sites again. A site whose window is open goes offline at once.',
   'upgradeForm.retryWhen': 'If the site’s window is open, work starts at once.',
   'upgradeForm.runAgain': 'Run the step again',
   'upgradeForm.runAgainHint': 'It may already have changed data, and is not repeated unless you choose this.',

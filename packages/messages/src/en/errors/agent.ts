@@ -6,6 +6,8 @@ export const agent = {
   'agent.stale': 'Its timestamp is too old or in the future. Set the clock of the agent, or send it again.',
   'agent.replayed': 'It was already received.',
   'agent.revoked': 'The agent was revoked. Register it again.',
+  'agent.tooOld':
+    'Site agent {id} is older than 0.3.0. Install the current perennial-site-agent at the site.',
   'agent.notPlanned': 'It is not part of the plan.',
   'agent.unknown': 'The agent does not exist.',
   'agent.messageRefused': 'The message is {reason}. {why}',

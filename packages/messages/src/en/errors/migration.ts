@@ -13,6 +13,8 @@ export const migration = {
     'Migration {no} has had only {count, plural, one {# rehearsal} other {# rehearsals}}.',
   'migration.sourceOrTarget': 'Give either `source` or `target`, as in a plan.',
   'migration.jobWithoutResult': 'The job {id} ended without a result.',
+  'migration.duringFreeze':
+    'Site {site} is under the change freeze {name} until {until}. Start the cutover after that, or change the freeze.',
   'migration.outsideWindow':
     'Site {site} cannot be stopped at {time}. Start the cutover at {earliest} or later, for the window that opens at {opens}.',
   'migration.noWindow':

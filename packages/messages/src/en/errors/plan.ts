@@ -18,6 +18,7 @@ export const plan = {
   'plan.columnsRequired': 'Map at least one column.',
   'plan.backFormat': 'Use `listed`, or a list of source columns, each with `to` and `value`.',
   'plan.duplicateName': '"{name}" appears more than once. Rename one.',
+  'plan.upgradeVersion': 'Set `version: 2`. No other version can begin an upgrade.',
   'plan.passFreeze':
     'Only an emergency upgrade can pass a change freeze. Remove this field, or set `risk: emergency`.',
   'plan.waveAfterRest':

@@ -26,7 +26,6 @@ export const coverage = {
   'coverage.hidden': 'There may be more {kinds}: the account lacks {detail}.',
   'coverage.unread': 'The survey could not read the {kinds}: {detail}',
   'coverage.complete': 'Everything that the survey found is covered or excluded.',
-  'coverage.oldAgent': 'The site agent is too old for a survey. Update perennial-site-agent at the site.',
   'coverage.unsignedPaths': 'A site agent looks outside its folder only for a signed plan.',
   'coverage.tooMany': 'There are too many to list them all.',
   'coverage.atAgent':
@@ -34,14 +33,15 @@ export const coverage = {
   'coverage.at': '{site}: {finding}',
   'coverage.untested': 'No site test has been run yet.',
   'coverage.partial': 'The vendor could not see all {kinds}. Those that it does not know are not protected.',
-  'coverage.migratesOnce': 'The site has {count} databases, but the migration runs only once.',
-  'coverage.migrateEach':
-    'Unless the command migrates them all itself, set eachDatabase: true on migrate in the product file.',
   'coverage.held.accounts':
     'These accounts cannot write during the upgrade, unless the ERP itself uses them: {names}. Send their failed messages again afterwards.',
   'coverage.together': 'These databases are saved and rolled back together: {names}.',
   'coverage.check': 'Check that this is complete.',
   'coverage.decide': 'The vendor can cover or exclude each item in the site survey.',
+  'coverage.decideDatabases':
+    'Exclude the server’s other databases in the site survey, or cover them, and retry. After a change to the product, draft the upgrade again.',
+  'coverage.decideWriters':
+    'A rollback would discard what these write: {names}. Grant what the writer hold needs, add `writers.commands`, or exclude them in the site survey.',
   'coverage.more': 'The plan’s warnings list {count} more such findings.',
   'coverage.later': 'These databases were added after the upgrade, and are not rolled back: {names}.',
   'coverage.laterUnknown':

@@ -41,6 +41,9 @@ export const data = {
     'Save the site’s data manually, then accept this finding and name the location. Running the step {step} again might overwrite the backup from before the upgrade.',
   'copy.willPause':
     'The step {step} cannot make a safety copy. Once users are offline, the rollback waits until an engineer has saved the data manually.',
+  'step.startFailed': 'The start command failed.',
+  'copy.undecided':
+    'A rollback could save no safety copy, because the step {step} may overwrite its earlier backup. Let it write to a new file each time and print `backup=FILE`. Or accept this for the site: a rollback then waits until an engineer has saved the data.',
   'copy.samePlace':
     'The safety copy was written to the location of the backup. Check that backup before you continue: {location}',
   'copy.notLoaded': 'The test restore of the safety copy failed: {detail}',
@@ -56,14 +59,10 @@ export const data = {
   'data.draftRemedy': 'Check that each of them is intended.',
   'data.rehearsalWarning': 'The rehearsal’s step {step} reported: {detail}',
   'data.rehearsalRemedy': 'Read its output with `perennial upgrade show {no} --site {site} --output`.',
-  'data.laxShell':
-    'In a version 1 plan, a command that fails in the middle of a script or pipe does not fail its step: {steps}.',
-  'data.laxShellRemedy': 'Set `version: 2`.',
   'data.noDrain':
     'The plan never takes users offline, so even an automatic restore of the snapshot waits for signatures.',
   'data.noDrainRemedy': 'Add `drain` or `stop` to the recipe.',
   'data.discarded': '{reason} (Users’ writes were discarded. Backup: {backup})',
-  'data.oldAgent': 'The site agent is too old for this. Update it.',
   'data.noArtefacts': 'These steps read a file of the release, but the release lists none: {steps}.',
   'data.noArtefactsRemedy':
     'List the file under `artefacts`, add the release again with a reason, and upload the file.',

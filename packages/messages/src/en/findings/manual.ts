@@ -13,7 +13,6 @@ export const manual = {
   'manual.nobody': 'Nobody has the role {role}, so nobody could do this step.',
   'manual.nobodyAt': 'Nobody at customer {customer} has the role {role}, so nobody could do this step.',
   'manual.grantRole': 'Grant the role to somebody, or name another role.',
-  'manual.version1': 'A version 1 plan cannot have manual steps.',
   'manual.scratch': 'People cannot work on a scratch copy.',
   'manual.stagingOrWaiver': 'Name a staging site, or set `waived: true`.',
   'manual.noVersion': 'Nothing in this plan reads the installed version.',

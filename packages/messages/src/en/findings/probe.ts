@@ -18,12 +18,13 @@ export const probe = {
     'The database account cannot see other sessions. Grant it PROCESS on MySQL, or pg_read_all_stats on PostgreSQL.',
   'probe.collectorNoFile': 'The log file is missing or unreadable.',
   'probe.collectorAgent': 'The site agent is offline, or too old for collectors.',
+  'probe.replica':
+    'The database is a read-only replica, which may lag. Give the site a connection to the primary.',
   'probe.busy': 'No result within {ms} ms: the site is busy with other queries',
   'probe.certificate': 'The certificate of {host} is valid until {until}',
   'probe.disk': 'The disk of {path} is {percent}% full, with {free} GiB free.',
   'probe.noDisk': 'The site agent finds no disk at {path}.',
-  'probe.diskNeedsAgent':
-    'A disk probe needs a site agent of release 0.3.0 or newer as the site’s checkAgent.',
+  'probe.diskNeedsAgent': 'A disk probe needs a site agent as the site’s checkAgent.',
   'probe.secretNotListed':
     'The site does not list the secret {key}. To let its probes send it, add `{key}: {name}` to the site’s `secrets`.',
   'probe.secretElsewhere':

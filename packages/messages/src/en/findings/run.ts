@@ -23,5 +23,7 @@ export const run = {
   'run.rejectedBySource': 'The old system rejects them.',
   'run.notReplicated': 'They are not replicated back.',
   'run.writesStay': '{rows} rows written since the cutover would stay in the new system. {why}',
+  'run.laterWritesStay':
+    'So would any more such rows of this table until users are switched back. They are all kept there.',
   'run.writesSince': '{rows} rows were written since the cutover.',
 } as const;

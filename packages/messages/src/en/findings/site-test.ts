@@ -23,7 +23,6 @@ export const siteTest = {
   'siteTest.noAgent':
     'Site agent {id} is revoked or not registered for this site. Run "perennial agent add".',
   'siteTest.agentSilent': 'Site agent {id} is not polling. Start perennial-site-agent at the site.',
-  'siteTest.agentOld': 'The site agent is too old for this plan. Update perennial-site-agent at the site.',
   'siteTest.agentPolls': 'Site agent {id} is polling.',
   'siteTest.noBash': 'bash is not installed at the site. Version 2 plans need it.',
   'siteTest.noFolder': 'The folder {folder} does not exist or is not writable. Check target.folder.',

@@ -106,7 +106,6 @@ export const source = {
   'link.twoRoutes': 'The connection string has both `agent` and `ssh`. Keep one.',
   'link.noAgent':
     'The connection string names site agent {agent}, which does not exist or was revoked. See `perennial agent list`.',
-  'link.oldAgent': 'Site agent {agent} is too old for migrations. Install the current one at the site.',
   'link.agentLost': 'Site agent {agent} is offline, or its link was interrupted.',
   'link.notNamed':
     'Site agent {agent} refused the database. Add its `host:port` to `databases` in the agent’s file, and restart the agent. An entry `host:port/database` works only for PostgreSQL without TLS.',

@@ -14,6 +14,7 @@ export const upgrade = {
   'upgradeStep.reviewUpgrade': 'Review',
   'upgradeStep.site.requirements': 'Requirement tests',
   'upgradeStep.site.data': 'Tables and files',
+  'upgradeStep.site.copyMethod': 'Safety copy is possible',
   'upgradeStep.site.copy': 'Safety copy',
   'upgradeStep.site.survey': 'Site survey',
   'upgradeStep.site.identity': 'Database identity',

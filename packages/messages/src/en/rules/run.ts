@@ -6,6 +6,7 @@ export const run = {
   'run.personRequired': 'A person must do this. Sign in, or use a personal API key.',
   'run.noSuchBlocker': 'The run has no such blocker. See its list of blockers.',
   'run.refusedBecause': '{refusal} ({detail})',
+  'run.atStep': '{migrationStep}: {why}',
   'run.stepUnfinished': 'The step {migrationStep} did not finish.',
   'run.timedOut': 'The step reported no result within its time limit.',
   'run.timedOutAfter': 'The step reported no result within its time limit. The last error was: {failure}',

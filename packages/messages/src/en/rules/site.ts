@@ -28,7 +28,6 @@ export const site = {
   'site.writersNotHeld': 'No writers are held at this site.',
   'site.writersHoldNeeded':
     'The site is still working. Writers can be released only while it is blocked or has failed.',
-  'site.writersNeedVersion2': 'Holding other writers requires version: 2.',
   'site.lossAfterRelease':
     'Other writers were released after this count. What they wrote until the restore is discarded too: send it again, or take it from the last safety copy.',
 } as const;

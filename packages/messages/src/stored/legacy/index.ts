@@ -1,9 +1,11 @@
 /**
- * Findings as releases up to 0.1 worded them, with their Chinese. They remain in stored runs, sealed reports and running
- * workflows. Frozen: a new or reworded finding belongs in the catalogue.
+ * Findings as earlier releases worded them, with their Chinese. They remain in stored runs, sealed reports and running
+ * workflows. A new or reworded finding belongs in the catalogue.
  */
+
 import { connections } from './connections.ts';
 import { planCheck } from './plan-check.ts';
+import { retired } from './retired.ts';
 import { rows } from './rows.ts';
 import { run } from './run.ts';
 import { sites } from './sites.ts';
@@ -15,4 +17,5 @@ export const legacy: readonly (readonly [english: string, chinese: string])[] = 
   ...rows,
   ...run,
   ...sites,
+  ...retired,
 ];

@@ -25,6 +25,7 @@ export const upgrade = {
   'upgradeForm.when': '回退时间',
   'upgradeForm.inWindow': '下一个维护窗口',
   'upgradeForm.now': '立即',
+  'upgradeForm.retryWhat': '重新执行受阻的步骤，或重新升级失败的站点。正处于维护窗口内的站点会立即停机。',
   'upgradeForm.retryWhen': '如果站点正处于维护窗口内，将立即开始。',
   'upgradeForm.runAgain': '再次执行该步骤',
   'upgradeForm.runAgainHint': '它可能已修改过数据。不勾选则不会重复执行。',

@@ -8,6 +8,7 @@ export const agent = {
   'agent.stale': '消息的时间戳过旧或超前，请校准站点代理的时间，或重新发送。',
   'agent.replayed': '该消息已接收过。',
   'agent.revoked': '站点代理已被撤销，请重新登记。',
+  'agent.tooOld': '站点代理 {id} 的版本低于 0.3.0，请在站点安装当前版本的 perennial-site-agent。',
   'agent.notPlanned': '该消息的内容不在方案中。',
   'agent.unknown': '站点代理不存在。',
   'agent.messageRefused': '消息被拒绝（{reason}）。{why}',

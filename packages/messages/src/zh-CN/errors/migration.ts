@@ -14,6 +14,8 @@ export const migration = {
   'migration.noSuchRehearsal': '迁移 {no} 只进行过 {count} 次演练。',
   'migration.sourceOrTarget': '请按方案中的写法填写 `source` 或 `target` 之一。',
   'migration.jobWithoutResult': '作业 {id} 已结束，但没有返回结果。',
+  'migration.duringFreeze':
+    '站点 {site} 处于变更冻结期 {name}，至 {until} 结束。请在此之后割接，或先调整冻结期。',
   'migration.outsideWindow':
     '站点 {site} 不能在 {time} 停机。请在 {earliest} 或之后开始割接，以使用 {opens} 开始的维护窗口。',
   'migration.noWindow': '站点 {site} 没有足够长的维护窗口，请约定窗口并登记到站点的 `maintenance`。',

@@ -20,6 +20,7 @@ export const plan = {
   'plan.columnsRequired': '请至少映射一列。',
   'plan.backFormat': '请填写 `listed`，或源库列的列表，每项包含 `to` 和 `value`。',
   'plan.duplicateName': '“{name}”重复，请修改其中一个。',
+  'plan.upgradeVersion': '请设置 `version: 2`，其他版本的方案不能用于发起升级。',
   'plan.passFreeze': '只有紧急升级可以越过冻结期，请删除此项，或设置 `risk: emergency`。',
   'plan.waveAfterRest': '批次 {path} 已包含其余全部站点，请将其放在最后。',
   'plan.expectationRequired':

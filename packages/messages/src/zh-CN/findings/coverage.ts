@@ -27,21 +27,21 @@ export const coverage = {
   'coverage.hidden': '可能还有未发现的{kinds}：账号缺少 {detail} 权限。',
   'coverage.unread': '未能勘查{kinds}：{detail}',
   'coverage.complete': '勘查发现的各项均已纳入或明确排除。',
-  'coverage.oldAgent': '站点代理版本过旧，无法勘查。请在站点更新 perennial-site-agent。',
   'coverage.unsignedPaths': '站点代理只在执行已签署的方案时才查看其目录之外的路径。',
   'coverage.tooMany': '数量过多，未能全部列出。',
   'coverage.atAgent': '使用站点代理的站点从代理配置文件读取 cover。请把它写入代理配置文件或产品文件。',
   'coverage.at': '{site}：{finding}',
   'coverage.untested': '尚未运行站点测试。',
   'coverage.partial': '服务商未能查全{kinds}，未发现的部分不受保护。',
-  'coverage.migratesOnce': '该站点有 {count} 个数据库（账套），但迁移命令只运行一次。',
-  'coverage.migrateEach':
-    '除非该命令会自行迁移全部账套，否则请在产品文件的 migrate 中设置 eachDatabase: true。',
   'coverage.held.accounts':
     '升级期间暂停以下账号的写入（ERP 自身使用的除外）：{names}。其间失败的消息需事后重发。',
   'coverage.together': '以下账套一起备份、一起回退：{names}。',
   'coverage.check': '请核对是否有遗漏。',
   'coverage.decide': '服务商可在站点勘查中逐项纳入或排除。',
+  'coverage.decideDatabases':
+    '请在站点勘查中排除或纳入同一服务器上的其他数据库后重试；若修改了产品设置，须重新生成升级方案。',
+  'coverage.decideWriters':
+    '回退会丢弃以下账号或任务写入的数据：{names}。请授予暂停它们所需的权限，或在 `writers.commands` 中添加同名条目，或在站点勘查中将其排除。',
   'coverage.more': '另有 {count} 条同类事项，见方案警告。',
   'coverage.later': '以下数据库是升级之后才纳入的，不会随之回退：{names}。',
   'coverage.laterUnknown': '仅回退以下数据库：{names}。未能读取数据库清单，无法确认升级后是否新增了账套。',

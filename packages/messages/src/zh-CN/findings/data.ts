@@ -36,6 +36,9 @@ export const data = {
   'copy.makeManually':
     '请手动保存站点数据，然后接受此检查项并注明保存位置。再次执行步骤 {step} 可能覆盖升级前的备份。',
   'copy.willPause': '步骤 {step} 无法保存回退前副本。用户下线后，需等工程师手动保存数据才会继续回退。',
+  'step.startFailed': '启动命令执行失败。',
+  'copy.undecided':
+    '步骤 {step} 可能覆盖之前的备份，因此回退前无法保存副本。请让它每次写入新文件并输出 `backup=文件名`；也可以对该站点接受此项，届时回退需等工程师手动保存数据。',
   'copy.samePlace': '回退前副本与原备份的位置相同，继续前请先检查该备份：{location}',
   'copy.notLoaded': '回退前副本的恢复验证失败：{detail}',
   'copy.notReady': '请先解决以下问题，否则回退前副本可能保存失败：{detail}',
@@ -47,12 +50,9 @@ export const data = {
   'data.draftRemedy': '请逐项确认这些改动符合预期。',
   'data.rehearsalWarning': '演练步骤 {step} 报告：{detail}',
   'data.rehearsalRemedy': '可用 `perennial upgrade show {no} --site {site} --output` 查看完整输出。',
-  'data.laxShell': '在第 1 版方案中，脚本或管道中间的命令失败不会导致步骤失败：{steps}。',
-  'data.laxShellRemedy': '请改用 `version: 2`。',
   'data.noDrain': '方案不会让用户下线，因此即使是自动回退，恢复快照前也须等待签署。',
   'data.noDrainRemedy': '请在 recipe 中添加 `drain` 或 `stop`。',
   'data.discarded': '{reason}（已丢弃用户写入的数据。备份：{backup}）',
-  'data.oldAgent': '站点代理版本过旧，不支持此操作，请先更新。',
   'data.noArtefacts': '以下步骤要读取版本文件，但该版本未登记任何文件：{steps}。',
   'data.noArtefactsRemedy': '请在 `artefacts` 中登记该文件，填写原因后重新添加版本，再上传文件。',
   'data.notUploaded': '以下发布文件尚未上传，不会下发和校验：{names}。',

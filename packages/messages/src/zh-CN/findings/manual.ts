@@ -14,7 +14,6 @@ export const manual = {
   'manual.nobody': '没有人担任{role}，该步骤无人执行。',
   'manual.nobodyAt': '客户 {customer} 没有人担任{role}，该步骤无人执行。',
   'manual.grantRole': '请为相关人员授予该角色，或改用其他角色。',
-  'manual.version1': '第 1 版方案不支持人工步骤。',
   'manual.scratch': '临时副本上无法执行人工步骤。',
   'manual.stagingOrWaiver': '请指定预演站点，或设置 `waived: true`。',
   'manual.noVersion': '方案中没有读取已安装版本的步骤。',

@@ -19,11 +19,12 @@ export const probe = {
     '数据库账号看不到其他会话，请授予 PROCESS（MySQL）或 pg_read_all_stats（PostgreSQL）。',
   'probe.collectorNoFile': '日志文件不存在或无权读取。',
   'probe.collectorAgent': '站点代理离线，或版本过旧、不支持采集。',
+  'probe.replica': '该数据库是只读从库，数据可能滞后。请为站点配置主库的连接。',
   'probe.busy': '站点正在执行其他查询，{ms} 毫秒内未返回结果',
   'probe.certificate': '{host} 的证书有效期至 {until}',
   'probe.disk': '{path} 所在磁盘已用 {percent}%，剩余 {free} GiB。',
   'probe.noDisk': '站点代理未找到 {path} 所在的磁盘。',
-  'probe.diskNeedsAgent': '磁盘探测需要 0.3.0 或更高版本的站点代理，并将其设为站点的 checkAgent。',
+  'probe.diskNeedsAgent': '磁盘探测需要站点代理，并将其设为站点的 checkAgent。',
   'probe.secretNotListed':
     '站点未登记密钥 {key}。如需在探测中使用，请在站点的 `secrets` 中添加 `{key}: {name}`。',
   'probe.secretElsewhere':

@@ -26,5 +26,6 @@ export const run = {
   'run.rejectedBySource': '旧系统拒绝接收这些行。',
   'run.notReplicated': '这些行不会反向同步。',
   'run.writesStay': '割接后写入的 {rows} 行将留在新系统。{why}',
+  'run.laterWritesStay': '切回之前该表新增的同类行也一样。这些行都会保留在新系统中。',
   'run.writesSince': '割接后写入了 {rows} 行。',
 } satisfies Translation<typeof en>;

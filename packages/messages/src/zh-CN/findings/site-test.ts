@@ -20,7 +20,6 @@ export const siteTest = {
   'siteTest.noTime': '站点测试已超时，此项未完成',
   'siteTest.noAgent': '站点代理 {id} 已吊销或未在此站点登记，请执行 perennial agent add',
   'siteTest.agentSilent': '站点代理 {id} 不在线，请在站点启动 perennial-site-agent',
-  'siteTest.agentOld': '站点代理版本过旧，无法执行该方案，请先升级 perennial-site-agent',
   'siteTest.agentPolls': '站点代理 {id} 在线',
   'siteTest.noBash': '站点未安装 bash，无法执行第 2 版方案',
   'siteTest.noFolder': '目录 {folder} 不存在或不可写，请检查 target.folder',

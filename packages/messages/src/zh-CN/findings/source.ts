@@ -90,7 +90,6 @@ export const source = {
   'link.needsHost': '连接串须为带主机名的 URL，且不能含 `host`、`port`、`socket` 参数',
   'link.twoRoutes': '连接串同时含有 `agent` 和 `ssh`，请只保留一个',
   'link.noAgent': '连接串指定的站点代理 {agent} 不存在或已吊销，可用 `perennial agent list` 查看',
-  'link.oldAgent': '站点代理 {agent} 版本过旧，不支持数据迁移，请在现场安装新版本',
   'link.agentLost': '站点代理 {agent} 离线或连接中断',
   'link.notNamed':
     '站点代理 {agent} 拒绝连接该数据库。请把它的 `host:port` 加入代理配置文件的 `databases`，然后重启代理。`host:port/database` 的写法仅适用于未启用 TLS 的 PostgreSQL 连接',

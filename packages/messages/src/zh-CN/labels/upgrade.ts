@@ -17,6 +17,7 @@ export const upgrade = {
   'upgradeStep.reviewUpgrade': '复核',
   'upgradeStep.site.requirements': '需求测试',
   'upgradeStep.site.data': '数据表与文件',
+  'upgradeStep.site.copyMethod': '能否保存回退前副本',
   'upgradeStep.site.copy': '回退前副本',
   'upgradeStep.site.survey': '站点勘查',
   'upgradeStep.site.identity': '数据库身份核对',

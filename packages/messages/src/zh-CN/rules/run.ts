@@ -9,6 +9,7 @@ export const run = {
   'run.personRequired': '须由本人操作，请登录或使用个人 API 密钥。',
   'run.noSuchBlocker': '任务没有此阻塞项，请查看阻塞项列表。',
   'run.refusedBecause': '{refusal}（{detail}）',
+  'run.atStep': '{migrationStep}：{why}',
   'run.stepUnfinished': '步骤“{migrationStep}”未完成。',
   'run.timedOut': '步骤未在时限内返回结果。',
   'run.timedOutAfter': '步骤未在时限内返回结果。最近一次错误：{failure}',

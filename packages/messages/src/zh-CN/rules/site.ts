@@ -26,7 +26,6 @@ export const site = {
   'site.writersStillHeld': '恢复其他写入方失败，它们仍处于暂停状态：{detail}',
   'site.writersNotHeld': '该站点没有被暂停的写入方。',
   'site.writersHoldNeeded': '站点仍在执行中，只有受阻或失败时才能恢复其他写入方。',
-  'site.writersNeedVersion2': '暂停其他写入方需要 version: 2。',
   'site.lossAfterRelease':
     '统计之后曾恢复其他写入方。它们在数据还原之前写入的内容同样被丢弃，请重发，或从最后一份回退前副本中找回。',
 } satisfies Translation<typeof en>;

@@ -89,6 +89,7 @@ export const play = (plan: Plan = aPlan(), hours?: KnownHours) => {
     { record: anOpening(plan, hours ? { hours } : {}) },
     { id: 'migration/north/M-1', runId: 'r1' },
   );
+  state.settlesLossFirst = true;
   let ids = 0;
   const asked: string[] = [];
   const dispatch = (what: ReducerEvent): void => {

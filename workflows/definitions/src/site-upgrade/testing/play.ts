@@ -64,7 +64,7 @@ type Options = {
 };
 
 export const play = (options: Options = {}) => {
-  const { plan = aPlan(), site = {}, schedule = always, asks = false, at = opening } = options;
+  const { plan = aPlan({ version: 1 }), site = {}, schedule = always, asks = false, at = opening } = options;
   const terms = { ...siteTermsOf(plan), ...options.terms };
   let now = at;
   let ids = 0;

@@ -27,7 +27,6 @@ export const addUpgradeSetup: AddCommands = (upgrade, cli) => {
     .option('--folders <list>')
     .option('--volatile <list>')
     .option('--databases <list>')
-    .option('--each-database <answer>')
     .action(async (options) => (await import('./product.ts')).defineProduct(cli, options));
 
   setup

@@ -66,11 +66,6 @@ export const defineProduct = async (cli: Cli, options: Options): Promise<void> =
   const volatile = (tables ?? old.volatile) && { ...old.volatile, tables };
   const databases = await ask(cli, options, 'databases', old.cover?.databases?.join(', '));
   const cover = (databases ?? old.cover) && { ...old.cover, databases };
-  // There is no default: a command that ignores DATABASE_URL would migrate the same database twice.
-  if (commands.migrate && (databases ?? options.eachDatabase)) {
-    const current = old.cover?.databases && (commands.migrate.eachDatabase ? 'yes' : 'no');
-    commands.migrate.eachDatabase = await ask(cli, options, 'eachDatabase', current);
-  }
 
   const edited = editYaml(text, old, { ...old, engine, folders, volatile, cover, commands, monitors });
   await cli.print(

@@ -78,7 +78,7 @@ export const describeMigration: Describe = async (store, scope, { no, subject, g
       ...risks.flatMap(({ table, finding, evidence, name, at, signatures }) =>
         fact(
           d('risk.title'),
-          [table, titleOf(finding) ?? finding].filter(Boolean).join(' · '),
+          titleOf(finding) ?? table ?? finding,
           inWords({ message: evidence }),
           d('risk.acceptedBy', { name, time: timeText(at) }),
           ...signatures

@@ -20,8 +20,6 @@ export const upgradeSetup = {
   'upgrade setup --folders': 'folders of users’ files, separated by commas',
   'upgrade setup --volatile': 'tables that the ERP writes by itself, separated by commas',
   'upgrade setup --databases': 'further account sets, as names or patterns, separated by commas',
-  'upgrade setup --each-database':
-    'yes: run --migrate once for each database; no: it migrates all of them itself',
   'upgrade setup site': 'connect or correct a site, and write its agent’s file; asks for the database’s URL',
   'upgrade setup --site': 'name or ID; a new name adds a site',
   'upgrade setup --staging': 'a test system, for rehearsals',

@@ -22,7 +22,6 @@ export const upgradeSetup = {
   'upgrade setup --folders': '附件目录，用逗号分隔',
   'upgrade setup --volatile': 'ERP 自动写入的表，用逗号分隔',
   'upgrade setup --databases': '其他账套的数据库名或通配模式，用逗号分隔',
-  'upgrade setup --each-database': 'yes：对每个账套各执行一次 --migrate；no：该命令自行升级全部账套',
   'upgrade setup site': '接入或更正站点，并生成代理的配置文件；会提示输入数据库连接串',
   'upgrade setup --site': '站点名称或编号；新名称将新增站点',
   'upgrade setup --staging': '用于演练的测试系统',

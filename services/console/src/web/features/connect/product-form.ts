@@ -171,13 +171,6 @@ export const productForm = (t: Translate, c: ConnectTranslate, isNew: boolean): 
       codec: commaList,
       optional,
     },
-    {
-      kind: 'flag',
-      name: 'commands.migrate.eachDatabase',
-      label: c('eachDatabase'),
-      codec: switchedOn,
-      optional,
-    },
   ];
   // Instructions for people are edited in the file's text.
   const fieldsOf = ({ commands = {} }: Json): Field[] =>

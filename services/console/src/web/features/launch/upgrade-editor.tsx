@@ -35,7 +35,13 @@ export const useRehearsalFields = (name: string, scratch: string, waived: string
       hint: data && choices.length === 0 ? p('noStaging') : d('draft.rehearsalHint'),
       when: (values) => !values[scratch] && !values[waived],
     },
-    { ...shared, kind: 'entry', of: 'sites', when: (values) => Boolean(values[scratch] || values[waived]) },
+    {
+      ...shared,
+      kind: 'entry',
+      of: 'sites',
+      optional: (values) => Boolean(values[waived]),
+      when: (values) => Boolean(values[scratch] || values[waived]),
+    },
     { kind: 'flag', name: scratch, label: d('draft.scratch') },
     { kind: 'flag', name: waived, label: m('draft.waived') },
   ];

@@ -88,7 +88,7 @@ export const upgradePlanOf = (
     ...given(values, 'risk', 'reason', 'impact'),
     select: { sites },
     rehearsal: values.waived
-      ? { site: values.rehearsal, waived: true }
+      ? { site: values.rehearsal || undefined, waived: true }
       : { site: values.rehearsal, ...(values.scratch && { scratch: true }) },
     waves: defaultWaves(sites.length, locale),
     recipe,

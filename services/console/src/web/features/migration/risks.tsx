@@ -32,7 +32,7 @@ const Risk = ({
   return (
     <Stack gap={2} style={{ overflowWrap: 'anywhere' }}>
       <Text size="sm" fw={500} translate="no">
-        {[table, title ?? finding].filter(Boolean).join(' · ')}
+        {title ?? table ?? finding}
       </Text>
       <Text size="sm">{explain(evidence)}</Text>
       <Text size="xs" c="dimmed">

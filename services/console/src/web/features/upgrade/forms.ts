@@ -41,7 +41,10 @@ export const runForms = (t: Translate): Record<RunCommand, Form> => ({
   pause: reasoned(t),
   resume: noted(t),
   abort: reasoned(t),
-  retry: noted(t),
+  retry: {
+    ...noted(t),
+    fields: [{ kind: 'note', name: 'what', label: t('upgradeForm.retryWhat') }, ...noted(t).fields],
+  },
   rollback: back(t),
 });
 

@@ -22,6 +22,7 @@ import { RevalidationsOf } from '../revalidation/index.ts';
 import { Blockers } from './blockers.tsx';
 import { runForms } from './forms.ts';
 import { offeredFor } from './offered.ts';
+import { OwnPart } from './own-part.tsx';
 import { FoldedWarnings } from './plan-warnings.tsx';
 import {
   type UpgradeDetail,
@@ -76,16 +77,13 @@ const Commands = ({ run }: { run: UpgradeDetail }) => {
 
 const { useParams } = getRouteApi('/upgrades/$no');
 
-export const UpgradePage = () => {
-  const { no } = useParams();
+const WholeUpgrade = ({ run }: { run: UpgradeDetail }) => {
+  const { no } = run;
   const t = useT();
   const { can, customer } = useMe();
   const lang = useLocale();
-  const { data: run, error, refetch } = useQuery(upgradeQuery(no));
   const { data: progress } = useUpgradeProgress(no);
   const give = useUpgradeCommand(no);
-  if (error) return <Failed error={error} retry={() => void refetch()} />;
-  if (!run) return <Loading />;
   const waiting = run.approvals.filter(({ state }) => state === 'pending');
   return (
     <Stack>
@@ -155,4 +153,11 @@ export const UpgradePage = () => {
       <UpgradeRisks no={no} />
     </Stack>
   );
+};
+
+export const UpgradePage = () => {
+  const { data: run, error, refetch } = useQuery(upgradeQuery(useParams().no));
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (!run) return <Loading />;
+  return run.isPart ? <OwnPart run={run} /> : <WholeUpgrade run={run} />;
 };

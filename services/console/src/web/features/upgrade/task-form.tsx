@@ -14,6 +14,8 @@ import { storeFile } from '../../parts/form/upload.ts';
 
 type Props = { of: SiteTasks; task: ManualTask; isCorrection?: boolean; onDone: (next: SiteTasks) => void };
 
+export const wrapped = { whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' } as const;
+
 /** The text font supplies the Chinese characters. */
 export const codeStyle = {
   whiteSpace: 'pre-wrap',

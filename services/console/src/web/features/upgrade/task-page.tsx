@@ -1,11 +1,10 @@
 /** A site's manual steps: the page that their mails and inbox items open. */
 
-import { Alert, Anchor, Badge, Button, Code, CopyButton, Group, Stack, Text } from '@mantine/core';
-import { type ManualResult, type ManualTask, pathOf, type SiteTasks } from '@perennial/client/client';
+import { Alert, Anchor, Badge, Button, Code, CopyButton, Stack, Text } from '@mantine/core';
+import type { ManualTask, SiteTasks } from '@perennial/client/client';
 import { manualStepMessages } from '@perennial/messages/manual-step';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link, useParams } from '@tanstack/react-router';
-import { useMe } from '../../api/me.ts';
 import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { Fold } from '../../parts/fold.tsx';
 import { useInstant } from '../../parts/instant.tsx';
@@ -14,10 +13,8 @@ import { flowColors } from '../../parts/run-colors.ts';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { tasksQuery } from './queries.ts';
-import { verdictColors } from './steps.tsx';
-import { codeStyle, TaskForm } from './task-form.tsx';
-
-const wrapped = { whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' } as const;
+import { Reports } from './reports.tsx';
+import { codeStyle, TaskForm, wrapped } from './task-form.tsx';
 
 const Instruction = ({ task: { instruction, query, kind } }: { task: ManualTask }) => {
   const [m, localized] = [useMessages(manualStepMessages), useLocalized()];
@@ -44,49 +41,6 @@ const Instruction = ({ task: { instruction, query, kind } }: { task: ManualTask 
         </>
       ) : null}
     </>
-  );
-};
-
-const Report = ({ of: { upgrade: no, site }, report }: { of: SiteTasks; report: ManualResult }) => {
-  const [t, m, localized, instant] = [useT(), useMessages(manualStepMessages), useLocalized(), useInstant()];
-  const {
-    title,
-    verdict,
-    stage,
-    at,
-    evidence,
-    reported: { by, files },
-  } = report;
-  return (
-    <Stack gap={2} component="article">
-      <Group gap="xs">
-        <Text size="sm" fw={600} translate="no">
-          {localized(title)}
-        </Text>
-        <Badge size="sm" variant="light" color={verdictColors[verdict]}>
-          {t(`verdict.${verdict}`)}
-        </Badge>
-      </Group>
-      <Text size="xs" c="dimmed">
-        {t(`siteStage.${stage}`)} · {m('reportedBy', { name: by.name })} · {instant(at)}
-      </Text>
-      <Text size="sm" style={wrapped}>
-        {evidence}
-      </Text>
-      {files.map(({ sha256, name }) => (
-        <Anchor
-          key={sha256}
-          size="sm"
-          translate="no"
-          style={wrapped}
-          href={pathOf('/v1/upgrades/{no}/sites/{site}/attachments/{sha256}', {
-            params: { no, site, sha256 },
-          })}
-        >
-          {name}
-        </Anchor>
-      ))}
-    </Stack>
   );
 };
 
@@ -120,7 +74,6 @@ const OpenTask = ({ of, task, onDone }: TaskProps) => {
 export const TaskPage = () => {
   const { no, site } = useParams({ from: '/upgrades/$no/sites/$site' });
   const [t, m, localized] = [useT(), useMessages(manualStepMessages), useLocalized()];
-  const { customer } = useMe();
   const client = useQueryClient();
   const query = tasksQuery(no, site);
   const { data, error, refetch } = useQuery(query);
@@ -140,16 +93,12 @@ export const TaskPage = () => {
         </Badge>
       </PageTitle>
       <Text>
-        {customer === undefined ? (
-          <Anchor
-            underline="always"
-            renderRoot={(props) => <Link to="/upgrades/$no" params={{ no }} {...props} />}
-          >
-            {no}
-          </Anchor>
-        ) : (
-          no
-        )}{' '}
+        <Anchor
+          underline="always"
+          renderRoot={(props) => <Link to="/upgrades/$no" params={{ no }} {...props} />}
+        >
+          {no}
+        </Anchor>{' '}
         · {m('context', { direction, from, to })}
       </Text>
       {error ? <Failed error={error} retry={() => void refetch()} /> : null}
@@ -178,13 +127,7 @@ export const TaskPage = () => {
             <TaskForm of={data} task={one} isCorrection onDone={onDone} />
           </Fold>
         ))}
-      {last ? (
-        <Section title={m('reports')}>
-          {reports.toReversed().map((one) => (
-            <Report key={`${one.id} ${one.at}`} of={data} report={one} />
-          ))}
-        </Section>
-      ) : null}
+      <Reports of={data} />
     </Stack>
   );
 };

@@ -3,14 +3,12 @@
 import { Badge, Group, ScrollArea, Stack, Text, Title } from '@mantine/core';
 import { shownWaveState } from '@perennial/domain/upgrade/run/pending/rules';
 import { useQuery } from '@tanstack/react-query';
-import { useExplain } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { flowColors } from '../../parts/run-colors.ts';
 import { Failed } from '../../parts/state.tsx';
 import { type UpgradeDetail, waveQuery } from './queries.ts';
 import { SiteCard } from './site.tsx';
-import { useTitles } from './titles.ts';
 
 type Wave = UpgradeDetail['waves'][number];
 
@@ -23,7 +21,6 @@ const dueOfWave = (clock: Wave['clock']): number | undefined =>
 const Column = ({ no, number, wave }: { no: string; number: number; wave?: Wave }) => {
   const t = useT();
   const { data, error, refetch } = useQuery(waveQuery(no, number));
-  const explain = useExplain(useTitles(no));
   const dueAt = dueOfWave(wave?.clock);
   const state = wave && shownWaveState(wave);
   const title = number === 0 ? t('upgradePhase.rehearsal') : t('wave.title', { n: number });
@@ -49,7 +46,6 @@ const Column = ({ no, number, wave }: { no: string; number: number; wave?: Wave 
           {t('common.due')} <Instant at={new Date(dueAt).toISOString()} />
         </Text>
       )}
-      {wave?.stopReason ? <Text size="xs">{explain(wave.stopReason)}</Text> : null}
       {error ? <Failed error={error} retry={() => void refetch()} /> : null}
       {data?.items.map((site) => (
         <SiteCard key={site.site} site={site} />
