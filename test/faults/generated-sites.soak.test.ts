@@ -1,6 +1,6 @@
 /**
  * Each seed draws a site for each engine, with every column type and most object types of its server. It has an idle
- * reader and loses its agent during a step; about half also fail at a step. The oracle reads values in binary form.
+ * reader and loses its agent during a step; about half also fail at a step, and some have one of the `hazards`. The oracle reads values in binary form.
  */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -60,13 +60,13 @@ const openWorld = async (closing) => {
 /** Starts the site's agent, its idle reader and, where the account may hold one, a second writer. */
 const startSite = async (world, site, closing) => {
   const { engine, urlOf } = site;
-  const { id, client, reader, mayHold } = site.drawn;
+  const { id, client, reader, mayHold, tls } = site.drawn;
   const env = { PATH: `${await versions[client].bin()}:/usr/bin:/bin` };
-  await world.addAgent(id, { env, secrets: { DATABASE_URL: urlOf(id, id) } });
+  await world.addAgent(id, { env, secrets: { DATABASE_URL: urlOf(id, id) + tls } });
   const follow = planOutage(world, site, closing);
-  const session = await engine.connect(urlOf(id, { own: id, other: 'reader' }[reader]));
+  const session = await engine.connect(urlOf(id, { own: id, finished: id, other: 'reader' }[reader]));
   closing.push(session.close);
-  await session.query('BEGIN; SELECT id FROM lot');
+  await session.query(`BEGIN; SELECT id FROM lot${reader === 'finished' ? '; COMMIT' : ''}`);
   const writer = mayHold ? startMes(() => engine.connect(urlOf(id, `${id}mes`)), 1_000) : undefined;
   if (writer) closing.push(writer.stop);
   return { ...site, follow, writer };
@@ -127,7 +127,7 @@ const checkFault = async ({ engine, bin, script, folder, drawn }, ended, context
 };
 
 const checkSite = async (site, ended) => {
-  const { id, isSound, fault } = site.drawn;
+  const { id, isSound, fault, hazard } = site.drawn;
   const outcome = outcomeOf(site, ended);
   const expected = fault ? 'rolled back' : 'upgraded';
   const summary = `${id} ${outcome}: ${JSON.stringify(site.drawn)}`;
@@ -137,6 +137,7 @@ const checkSite = async (site, ended) => {
   expect
     .soft(outcome, context)
     .toBeOneOf(isSound ? [expected] : [expected, 'rolled back', 'blocked before downtime']);
+  if (hazard === 'undecided') expect.soft(outcome, context).toBe('blocked before downtime');
   await checkData(site, outcome, context);
   if (site.writer) await checkWrites(site, ended, context);
   if (isSound && outcome === expected) {
@@ -154,7 +155,10 @@ const upgradeBatch = async (world, engine, { product, staging, sites }, closing)
   const running = [];
   for (const drawn of sites)
     running.push(await startSite(world, await buildSite(engine, world.home, drawn, closing), closing));
-  const upgrade = await world.start(planOf(product, [staging, ...sites.map(({ id }) => id)], batchSize));
+  const upgrade = await world.start(
+    planOf(product, [staging, ...sites.map(({ id }) => id)], batchSize),
+    sites.flatMap(({ id, isSound }) => (isSound ? [] : id)),
+  );
   return Promise.all(running.map(async (site) => checkSite(site, await site.follow(upgrade))));
 };
 

@@ -34,6 +34,8 @@ const mailStep = z.strictObject({
   subject: z.string().optional(),
   text: z.string(),
   cc: z.array(z.string()).default([]),
+  /** What the person's mail program adds to the text. */
+  extras: z.array(z.enum(['quote', 'signature', 'file'])).optional(),
   ...actor,
 });
 

@@ -1,7 +1,7 @@
 import { oneLine, withoutControls } from '@perennial/domain/text/rules';
 import { createTransport } from 'nodemailer';
+import addressParser from 'nodemailer/lib/addressparser';
 import { encodeWord } from 'nodemailer/lib/mime-funcs';
-import { addressParser } from 'postal-mime';
 import { smtpFailure } from './email/smtp-failure.ts';
 import { smtpConnection } from './email/smtp-url.ts';
 import { idHash } from './email/trace.ts';
@@ -72,7 +72,7 @@ export const emailChannel = ({
   const domain = /@([^>\s]+)>?$/.exec(from)?.[1] ?? 'perennial.invalid';
   return {
     async deliver(message) {
-      const { key, to, subject, thread, calendar } = message;
+      const { key, to, subject, thread, calendar, writtenAt } = message;
       if (!isAddress(to))
         throw new DeliveryFailed(`${JSON.stringify(to)} is not an email address; correct the contact`, {
           retryable: false,
@@ -101,6 +101,7 @@ export const emailChannel = ({
           to: { name: '', address: to },
           cc: cc.filter(isAddress),
           envelope: { from: addressOf(from), to },
+          ...(writtenAt && { date: new Date(writtenAt) }),
           subject: subjectOf(subject),
           text: withoutControls(text),
           ...(html === undefined ? {} : { html: withoutControls(html) }),

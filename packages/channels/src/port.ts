@@ -16,6 +16,8 @@ export type Message = {
   locale?: 'zh-CN' | 'en';
   /** An email address, a phone number, a WeCom id, or the id of a webhook or robot. */
   to: string;
+  /** When it was queued, in epoch ms. A mail is dated by this. */
+  writtenAt?: number;
   subject: string;
   text: string;
   /** The same for programs that show it; a channel without it sends the text. */

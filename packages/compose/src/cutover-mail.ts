@@ -23,12 +23,15 @@ export const cutoverNewsOf = ({ kind, data }: MigrationEvent): CutoverNews | und
     case 'cutover-called':
     case 'cut-over':
     case 'backed-out':
-    case 'rollback-called-off':
     case 'rolled-back':
       return kind;
-    // A late rollback waits for signatures and may be rejected, so users go on until it is approved.
+    case 'rollback-called-off':
+      return data.isUnannounced ? undefined : kind;
+    case 'rollback-begun':
+      return 'rollback-called';
+    // Users go on until the rollback's losses are accepted or, for a late one, until it is approved.
     case 'rollback-called':
-      return data.late ? undefined : kind;
+      return data.late || data.checksFirst ? undefined : kind;
     case 'approval-decided':
       return data.gate === 'rollback-late' && data.outcome === 'approved' ? 'rollback-called' : undefined;
     default:

@@ -106,6 +106,9 @@ const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf:
     channel: labelOf('channel', data.channel),
     from: text(data.from),
     failure: [text(data.recipient), text(data.error)].filter(Boolean).join(': '),
+    recipient: text(data.recipient),
+    missed: data.isMissed ? 'yes' : '',
+    resent: data.isResent ? 'yes' : '',
     rollback: text(data.rollback),
     replacement: text(data.replacement),
     steps: steps.join('\n'),
@@ -139,6 +142,8 @@ const headlineOf = (kind: EventKind, f: Facts) => {
   if (kind === 'assigned' && !f.assignee) return 'unassigned';
   if (kind === 'message-received' && f.channel) return f.from ? 'messageRecordedFrom' : 'messageRecorded';
   if (kind === 'message-received' && f.byStaff) return 'requesterWrote';
+  if (f.missed) return 'deliveryMissed';
+  if (f.resent) return 'deliveryResent';
   if (kind === 'accepted' && !f.byCustomer) return 'acceptedByStaff';
   if (kind === 'cancelled' && f.into) return 'mergedInto';
   if (kind === 'releveled' && f.old) return 'releveledFrom';
@@ -188,6 +193,7 @@ const details: Partial<Record<ReturnType<typeof headlineOf>, readonly Detail[]>>
   'unlinked': ['other'],
   'merged': ['other'],
   'delivery-failed': ['failure'],
+  'deliveryMissed': ['failure'],
   'resumed': ['words'],
   'fix-proposed': ['words'],
   'approval-requested': ['words'],

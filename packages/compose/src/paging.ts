@@ -10,7 +10,12 @@ import { reportText, type StaffView, staffText } from './staff-notice.ts';
 export type PageText = NoticeText & { about: string };
 
 /** `headline` is the ticket's title, or the message that caused the page. */
-export const ticketPageText = (headline: string, view: StaffView, takesReply: boolean): PageText => {
+export const ticketPageText = (
+  headline: string,
+  view: StaffView,
+  takesReply: boolean,
+  reopenedFor?: string,
+): PageText => {
   const {
     ticket: { no, level },
     locale,
@@ -18,7 +23,11 @@ export const ticketPageText = (headline: string, view: StaffView, takesReply: bo
   const s = staffMailMessages(locale);
   const title = oneLine(headline, 120);
   const isP1 = level === 'P1';
-  const news = lines(isP1 ? s('page.p1') : s('page.maybe', { title }), takesReply && s('page.byReply'));
+  const news = lines(
+    isP1 ? s('page.p1') : s('page.maybe', { title }),
+    reopenedFor && s('page.reopened', { reason: oneLine(reopenedFor, 300) }),
+    takesReply && s('page.byReply'),
+  );
   return {
     about: no,
     subject: isP1

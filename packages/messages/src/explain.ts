@@ -53,6 +53,9 @@ const rewordings: readonly Rewording[] = [
   [/^Rehearsal at (\S+), there and back$/g, (d, site = '') => d('explain.upgradeRehearsal', { site })],
   [/^Everything measured before was the same afterwards$/g, (d) => d('explain.upgradeRehearsed')],
   [/^Step by step or from the snapshot, as rehearsed; .*/g, (d) => d('explain.upgradeRollback')],
+  [/^Step by step or from the snapshot, not rehearsed; .*/g, (d) => d('explain.unrehearsedRollback')],
+  [/^No rehearsal$/g, (d) => d('explain.noRehearsal')],
+  [/^The plan needs the customer’s waiver instead$/g, (d) => d('explain.waiver')],
   [/^done$/g, (d) => d('explain.done')],
   [/as the plan's own user: no row/g, (d) => d('explain.noRow')],
   [

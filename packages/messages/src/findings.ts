@@ -19,6 +19,7 @@ const storedFields: Readonly<Record<string, readonly string[]>> = {
   health: ['error'],
   attempts: ['error'],
   tables: ['reason'],
+  waves: ['stopReason'],
   rejections: ['message'],
   reasons: ['message'],
   results: ['summary'],
@@ -27,7 +28,7 @@ const storedFields: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** These hold a finding or what a user typed, and nothing says which. Only a known remedy in them is reworded. */
-const mixedFields = new Set(['reason', 'stopReason']);
+const mixedFields = new Set(['reason']);
 
 /** Lists of stored sentences. */
 const storedLists = new Set(['discards', 'caveats', 'sentences']);

@@ -35,7 +35,7 @@ export type AppOptions = {
   bodyBytes?: number;
   largePaths?: string[];
   largeBytes?: number;
-  /** Routes that limit their body themselves, after authentication. */
+  /** The ends of the paths whose routes limit their body themselves, after authentication. */
   selfLimitedPaths?: string[];
   /** Called before each 403 to an authenticated caller. */
   onRefused?: NoteRefusal;
@@ -147,7 +147,7 @@ export const createApp = (options: AppOptions): { app: App; metrics: Metrics } =
   const small = bodyLimit({ maxSize: bodyBytes, onError: tooLarge(bodyBytes) });
   const large = bodyLimit({ maxSize: largeBytes, onError: tooLarge(largeBytes) });
   app.use((c, next) => {
-    if (selfLimitedPaths.includes(c.req.path)) return next();
+    if (selfLimitedPaths.some((path) => c.req.path.endsWith(path))) return next();
     return (largePaths.some((path) => c.req.path.endsWith(path)) ? large : small)(c, next);
   });
   addHealth(app, metrics, { required: checks, soft: softChecks });

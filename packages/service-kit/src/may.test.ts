@@ -23,8 +23,8 @@ const commandsOf = (role: Role) =>
   commandNames.filter((name) => may(() => requireCommand(scope(role), name)));
 const callsOf = (role: Role) => procedures.filter((name) => may(() => requireAction(scope(role), name)));
 
-test('a customer writes, accepts, reopens, adds CC addresses and answers questions, and gives no other command', () => {
-  expect(commandsOf('customer')).toEqual(['messages', 'accept', 'reopen', 'cc', 'correct']);
+test('a customer writes, accepts, rates, reopens, adds CC addresses and answers questions, and gives no other command', () => {
+  expect(commandsOf('customer')).toEqual(['messages', 'accept', 'reopen', 'cc', 'rate', 'correct']);
 });
 
 test('an auditor and an administrator give none', () => {

@@ -1,7 +1,7 @@
 import { agentMessageRoute } from '@perennial/features/agent/api/messages';
 import { alertPath } from '@perennial/features/alert/api';
 import type { IntakeDeps, Routes } from '@perennial/features/api-deps';
-import { attachmentBytes } from '@perennial/features/attachment/api';
+import { attachmentBytes } from '@perennial/features/attachment/limit';
 import { addSealMetrics } from '@perennial/features/audit/api/seal-metrics';
 import { fromTemporalUi, temporalUiOrigins } from '@perennial/features/codec/api/cors';
 import { summaryRoute } from '@perennial/features/codec/api/summary';
@@ -58,7 +58,6 @@ export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOption
     softChecks,
     largePaths: [
       '/v1/attachments',
-      '/link-form',
       '/artefacts',
       '/v1/migration-uploads',
       '/junit',
@@ -69,7 +68,7 @@ export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOption
       ...planPaths,
     ],
     largeBytes: attachmentBytes,
-    selfLimitedPaths: [inboundEmailPath],
+    selfLimitedPaths: [inboundEmailPath, '/link-form'],
     onRefused,
   });
   provideVersions(app, (scope, record) => store.audit.etag(scope, record));

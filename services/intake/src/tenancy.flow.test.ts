@@ -39,6 +39,7 @@ const bodies: Record<string, unknown> = {
   'verify': { checks: [{ kind: 'function', result: 'pass' }] },
   'rollback': { note: 'done by hand' },
   'accept': {},
+  'rate': { rating: 1 },
   'close': { changeRecord: { noChange: 'a question of usage' } },
   'reopen': { reason: 'it is back' },
   'cancel': { reason: 'opened twice' },
@@ -50,8 +51,8 @@ const commandRows: Row[] = postedCommands.map((name) => ({
   path: ({ no }) => `/v1/tickets/${no}/${name}`,
   call: { body: bodies[name] },
   // A command that is not for customers at all is refused before anything is looked up.
-  bohai: ['messages', 'accept', 'reopen', 'cc', 'correct'].includes(name) ? [404] : [403],
-  other: [404],
+  bohai: ['messages', 'accept', 'rate', 'reopen', 'cc', 'correct'].includes(name) ? [404] : [403],
+  other: name === 'rate' ? [403] : [404],
 }));
 
 const creditRows: Row[] = creditCommands.map((name) => ({
@@ -497,10 +498,13 @@ const open = [
   'GET /hooks/outage/:tenant/:token',
   'POST /hooks/outage/:tenant/:token',
   'GET /hooks/ticket/:tenant/:token',
+  'GET /hooks/ticket/:tenant/:token/link-form',
   'POST /hooks/ticket/:tenant/:token/link-form',
   'GET /hooks/document/:tenant/:customer/:kind/:no/:token',
+  'GET /hooks/document/:tenant/:customer/:kind/:no/:token/link-form',
   'POST /hooks/document/:tenant/:customer/:kind/:no/:token/link-form',
   'GET /hooks/approval/:tenant/:no/:token',
+  'GET /hooks/approval/:tenant/:no/:token/link-form',
   'POST /hooks/approval/:tenant/:no/:token/link-form',
   'GET /healthz',
   'GET /readyz',

@@ -1,5 +1,6 @@
 /** The short path of a question, request types, rules, macros and saved views, in Chinese. */
 import { readFile } from 'node:fs/promises';
+import { readTable } from '@perennial/tabular/read-table';
 import { describe, expect, test } from 'vitest';
 import { barriersOn, overflowOf } from '../browser/look-over.ts';
 import { createTicket } from './records.ts';
@@ -93,8 +94,13 @@ export const automationJourneys = (its: Its): void => {
       await fill('名称', '召回批次');
       await page().getByRole('checkbox', { name: '共享给团队' }).check();
       await save();
-      const [file] = await Promise.all([page().waitForEvent('download'), button('导出 CSV').click()]);
-      expect(await readFile(await file.path(), 'utf8')).toMatch(/批号\r\n.*ZX2603\r\n$/);
+      const [file] = await Promise.all([page().waitForEvent('download'), button('导出 Excel').click()]);
+      const exported = await readTable(await readFile(await file.path()), {
+        headings: { lot: ['批号'] },
+        maxRows: 9,
+      });
+      expect(exported.rows).toHaveLength(1);
+      expect(JSON.stringify(exported.rows)).toContain('ZX2603');
 
       await openAs('agent', '/tickets');
       await button('视图').click();

@@ -1,4 +1,5 @@
 /** The desk's everyday jobs and what each may cost, with a clerk who has no account and uses a phone. */
+import { dovecotPassword, hasDovecot, startDovecot } from '@perennial/testkit/channels/dovecot';
 import { startStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { inspectScreen } from '../browser/inspect.ts';
@@ -6,7 +7,7 @@ import { overflowOf } from '../browser/look-over.ts';
 import { openBrowser } from '../browser/open.ts';
 import { button } from '../small-team/steps.ts';
 import { checkedStopMs, stopChecked } from '../stop-checked.ts';
-import { linkIn } from '../vendor/inbox.ts';
+import { inboxOf, linkIn } from '../vendor/inbox.ts';
 import { openMailGateway } from '../vendor/mail-gateway.ts';
 import { openMailReader } from '../vendor/mail-reader.ts';
 import { openOrdinaryVendor } from '../vendor/ordinary.ts';
@@ -17,7 +18,12 @@ const patiently = { timeout: 60_000 };
 
 const world = {};
 beforeAll(async () => {
-  world.stack = await startStack({ services: true, disposable: true });
+  world.imap = hasDovecot ? await startDovecot({ tls: true }) : undefined;
+  const serviceEnv = world.imap && {
+    NODE_EXTRA_CA_CERTS: world.imap.certificate,
+    PERENNIAL_WEBHOOK_ALLOW: '127.0.0.1',
+  };
+  world.stack = await startStack({ services: true, disposable: true, serviceEnv });
   world.browser = await openBrowser();
   const { stack, browser } = world;
   Object.assign(world, await openOrdinaryVendor(stack, browser));
@@ -32,6 +38,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await world.browser?.close();
   await stopChecked(world.stack, world.leadKey);
+  await world.imap?.close();
 }, checkedStopMs);
 
 const ticketOf = (no) => world.call('GET', `/v1/tickets/${no}`);
@@ -185,3 +192,87 @@ test('the clerk enters the portal with a mailed code, and fills in two fields', 
   await page.getByRole('heading', { name: '入库单保存不了' }).waitFor();
   expect([...faults, ...world.faults]).toEqual([]);
 });
+
+const bounceOf = ({ raw }, recipient) =>
+  [
+    'From: MAILER-DAEMON@mx.ruikang.example\nSubject: Undelivered Mail Returned to Sender',
+    'Content-Type: multipart/report; report-type=delivery-status; boundary=b\n',
+    '--b\n\nYour message could not be delivered.',
+    `--b\nContent-Type: message/delivery-status\n\nFinal-Recipient: rfc822; ${recipient}\nAction: failed\nStatus: 5.2.2`,
+    'Diagnostic-Code: smtp; 552 Mailbox full\n',
+    `--b\nContent-Type: message/rfc822\n\n${raw}\n--b--\n`,
+  ].join('\n');
+
+test.skipIf(!hasDovecot)(
+  'a refused question and a bounced answer come back, and are finished at the right address',
+  { timeout },
+  async () => {
+    const { call, imap, visits, customer, clerk } = world;
+    const { page } = visits.desk();
+    await call('PUT', '/v1/channels/bounces', {
+      kind: 'imap',
+      name: '退信',
+      settings: {
+        address: 'desk@vendor.example',
+        host: '127.0.0.1',
+        port: imap.port,
+        importSince: '2020-01-01',
+      },
+      credentials: { password: dovecotPassword },
+    });
+    const reply = async (email, title, words, how) => {
+      const place = { site: customer.sites[0].id, module: 'finance', impact: 'user', urgency: 'normal' };
+      const { no } = await call('POST', '/v1/tickets', {
+        ...place,
+        title,
+        description: title,
+        requester: { name: '何萍', email },
+      });
+      await visits.open(`/tickets/${no}`);
+      await page.getByRole('textbox', { name: '回复客户' }).fill(words);
+      await page.getByText(`通知客户：何萍 <${email}>`).waitFor();
+      await button(page, how).click();
+      await page.getByRole('region', { name: '回复' }).getByText(words).waitFor({ state: 'detached' });
+      return no;
+    };
+    const correct = async (no, email, cause) => {
+      await expect
+        .poll(async () => (await call('GET', `/v1/tickets/${no}/deliveries`)).items.at(-1)?.isOpen)
+        .toBe(true);
+      await visits.open('/inbox');
+      await page
+        .getByRole('article', { name: `${no} ` })
+        .getByRole('link')
+        .first()
+        .click();
+      await page.getByText(`未送达 ${email}`).waitFor();
+      await page.getByRole('status').getByText(cause).waitFor();
+      await inspectScreen('undelivered', page);
+      await page.getByRole('textbox', { name: '正确的邮箱' }).fill(address);
+      await button(page, '重新发送').click();
+      await page.getByText(`已发送至 ${address}`).waitFor();
+    };
+
+    const mistyped = 'he-ping@ruikang.invalid';
+    const asked = await reply(mistyped, '凭证打印不全', '请问是哪张凭证？', '回复并等待');
+    await correct(asked, mistyped, /550/);
+    expect((await ticketOf(asked)).state).toBe('waiting');
+    const phone = await follow('哪张凭证');
+    await phone.getByLabel('回复内容').fill('记-0012。');
+    await button(phone, '发送回复').click();
+    await phone.getByText('回复已发送').waitFor();
+    await call('POST', `/v1/tickets/${asked}/answer`, { text: '请改用 A4 纸。' });
+    await button(await follow('A4 纸'), '非常满意').click();
+
+    const full = 'he-ping.old@ruikang.example';
+    const answered = await reply(full, '怎么反结账', '请在期末处理中点“反结账”。', '回复并解决');
+    imap.deliver('desk@vendor.example', bounceOf(await inboxOf(world.stack, full).next('期末处理'), full));
+    await correct(answered, full, /Mailbox full/);
+    await button(await follow('期末处理'), '非常满意').click();
+    for (const no of [asked, answered])
+      await expect
+        .poll(() => ticketOf(no), patiently)
+        .toMatchObject({ state: 'closed', rating: 5, turn: 'nobody' });
+    expect([...clerk.faults, ...world.faults]).toEqual([]);
+  },
+);

@@ -25,18 +25,25 @@ type Database = keyof typeof schemas;
 type Installation = 'production' | 'staging';
 
 export const startErp = async () => {
-  const server = await startSystemPostgres(['-c', 'wal_level=logical']);
+  const [server, rehearsal, other] = await Promise.all([
+    startSystemPostgres(),
+    startSystemPostgres(),
+    startSystemPostgres(['-c', 'wal_level=logical']),
+  ]);
+  const serverOf = (name: string): string =>
+    (({ production: server, staging: rehearsal })[name] ?? other).url;
   const web = await httpSite((_, response) => response.end('ERP'));
   const home = await mkdtemp(join(tmpdir(), 'perennial-erp-'));
-  const urlOf = (name: Database): string => server.url.replace(/postgres$/, name);
+  const urlOf = (name: Database): string => serverOf(name).replace(/postgres$/, name);
   const psql = async (url: string, sql: string): Promise<string> =>
     (await run('psql', ['-XAtc', sql, url])).stdout.trim();
-  await psql(
-    server.url,
-    "CREATE ROLE reader LOGIN PASSWORD 'reader-password' IN ROLE pg_read_all_data, pg_monitor",
-  );
+  for (const { url } of [server, rehearsal])
+    await psql(
+      url,
+      "CREATE ROLE reader LOGIN PASSWORD 'reader-password' IN ROLE pg_read_all_data, pg_monitor",
+    );
   for (const [name, schema] of Object.entries(schemas)) {
-    await psql(server.url, `CREATE DATABASE ${name}`);
+    await psql(serverOf(name), `CREATE DATABASE ${name}`);
     await psql(urlOf(name as Database), schema);
   }
   for (const name of ['production', 'staging']) {
@@ -54,14 +61,14 @@ export const startErp = async () => {
     dump,
     urlOf,
     url: web.url,
-    hosts: [new URL(server.url).host, new URL(web.url).host],
+    hosts: [server, rehearsal, other, web].map(({ url }) => new URL(url).host),
     readerOf: (name: Installation): string => urlOf(name).replace(/\/\/.*@/, '//reader:reader-password@'),
     folderOf: (name: Installation): string => join(home, name),
     versionOf: async (name: Installation): Promise<string> =>
       (await readFile(join(home, name, 'VERSION'), 'utf8')).trim(),
     query: (name: Database, sql: string): Promise<string> => psql(urlOf(name), sql),
     stop: async (): Promise<void> => {
-      await Promise.all([web.close(), server.stop()]);
+      await Promise.all([web.close(), server.stop(), rehearsal.stop(), other.stop()]);
       await rm(home, { recursive: true, force: true });
     },
   };

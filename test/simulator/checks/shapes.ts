@@ -21,9 +21,10 @@ export type ListedTicket = {
   refiledFrom?: string;
 };
 
-export type TimelineEvent = { kind: string; seq: number; requestId?: string };
+export type TimelineEvent = { kind: string; seq: number; requestId?: string; data: { by?: string } };
 
 export type Delivery = {
+  id: string;
   seq: number;
   state: string;
   event: string;

@@ -1,7 +1,7 @@
 /** Nothing that was accepted is lost or doubled, and one action sends a reader one mail. */
 import { markersIn } from '../markers.ts';
 import { isFollowUp } from '../perform/tally.ts';
-import { listAll } from '../world/client.ts';
+import { call, listAll } from '../world/client.ts';
 import { type Fault, founderOf, type Ticket, type Vendor, type World } from '../world/model.ts';
 import type { Delivery, ListedTicket, TimelineEvent } from './shapes.ts';
 
@@ -28,8 +28,11 @@ const repeatedMail = (
   const requestOf = new Map(events.map(({ seq, requestId }) => [seq, requestId]));
   // A receipt or a reminder belongs to no event, whatever its `seq` says.
   const mails = deliveries.filter(
-    ({ channel, seq, event }) =>
-      channel === 'email' && requestOf.get(seq) && events.some(({ kind }) => kind === event),
+    ({ id, channel, seq, event }) =>
+      channel === 'email' &&
+      !id.includes('/again-') &&
+      requestOf.get(seq) &&
+      events.some(({ kind }) => kind === event),
   );
   // An erasure removes the address.
   return [
@@ -49,6 +52,29 @@ const repeatedMail = (
     }));
 };
 
+/** The oracle is the address: the mail server refuses the domain `.invalid`, whatever the product has recorded. */
+export const unheardAnswer = (
+  { no, state, turn }: Pick<ListedTicket, 'no' | 'state' | 'turn'>,
+  events: readonly TimelineEvent[],
+  deliveries: readonly Delivery[],
+): Fault[] => {
+  const answer = deliveries.find(
+    (one) =>
+      one.event === 'resolved' &&
+      one.recipient === 'requester' &&
+      one.address.endsWith('.invalid') &&
+      one.state !== 'held',
+  );
+  const since = events.filter(({ seq }) => answer && seq > answer.seq);
+  if (!answer || since.some(({ kind }) => ['delivery-settled', 'accepted', 'reopened'].includes(kind)))
+    return [];
+  const closesItself =
+    since.some(({ data }) => data.by === 'silence') || (state === 'resolved' && turn !== 'reply');
+  return closesItself
+    ? [{ rule: 'action', what: 'a ticket closes by itself on an answer that nobody received', detail: no }]
+    : [];
+};
+
 /** For the tickets with these numbers. */
 export const conversationFaults = async (
   world: World,
@@ -63,6 +89,11 @@ export const conversationFaults = async (
     faults.push(
       ...(ticket ? messageFaults(world, ticket, events) : []),
       ...repeatedMail(no, events, deliveries),
+      ...unheardAnswer(
+        await call<ListedTicket>(world, founderOf(vendor), `/v1/tickets/${no}`),
+        events,
+        deliveries,
+      ),
     );
   }
   return faults;

@@ -20,8 +20,13 @@ const clerkOf = (scene: Scene): Person | undefined => {
 const staffId: Filler = ({ dice, person }) =>
   dice.pick(person.vendor.people.filter((one) => !one.customer && one.account && isPresent(one)))?.id;
 
+/** The stack's mail server refuses it. */
+const mistyped = 'mistyped@customer.invalid';
+
 const requester: Filler = (scene) => {
   const caller = scene.person.customer ? scene.person : clerkOf(scene);
+  if (caller && !scene.person.customer && scene.dice.chance(15))
+    return { name: caller.name, email: mistyped };
   // A caller often leaves no address.
   return caller && { name: caller.name, ...(scene.dice.chance(85) && { email: caller.email }) };
 };
@@ -133,6 +138,9 @@ export const fillers: Record<string, Filler> = {
   'tag add': ({ dice }) => dice.marker(),
   'tag remove': ofRecord('tags'),
   'tags': () => '回访',
+  'resend address': () => mistyped,
+  'dismiss address': () => mistyped,
+  'resend to': leftOut,
   'cc add': (scene) => clerkOf(scene)?.email,
   'cc remove': ofRecord('cc'),
   'person': (scene) => clerkOf(scene)?.id,

@@ -41,6 +41,8 @@ const otherRequest: Draw = async ({ world, dice, vendor }) => {
   return person && drawRequest({ world, dice, person }, operation);
 };
 
+const extrasOf = ({ dice }: Turn) => (['quote', 'signature', 'file'] as const).filter(() => dice.chance(40));
+
 const colleagues = ({ dice, vendor }: Turn, { customer, email }: Person): string[] => {
   const others = vendor.people.filter(
     (one) => customer && one.customer === customer && one.email !== email && !one.isErased,
@@ -65,6 +67,7 @@ const newMail: Draw = (turn) => {
     subject: dice.chance(30) ? `${dice.pick(alarms)} ${dice.marker()}` : dice.text(),
     text: dice.text(),
     cc: colleagues(turn, person),
+    extras: extrasOf(turn),
   };
 };
 
@@ -73,7 +76,7 @@ const replyByMail: Draw = async (turn) => {
   const replyTo = mail && ticketIn(mail.subject);
   if (!person || !replyTo || person.isErased) return undefined;
   const cc = [...mail.cc, ...colleagues(turn, person)];
-  return { kind: 'mail', by: person.email, replyTo, text: turn.dice.text(), cc };
+  return { kind: 'mail', by: person.email, replyTo, text: turn.dice.text(), cc, extras: extrasOf(turn) };
 };
 
 const followLink =

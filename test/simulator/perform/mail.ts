@@ -18,13 +18,27 @@ const quoted = ({ text }: Mail): string => text.replaceAll(/^/gm, '> ');
 const isAnsweredBy = ({ replyTo, quoting = '' }: StepOf<'mail'>, { subject, text }: Mail): boolean =>
   ticketIn(subject) === replyTo && (replyTo !== undefined || feesIn(text).includes(quoting));
 
-const messageOf = ({ email, vendor }: Person, step: StepOf<'mail'>, answered: Mail | undefined): string =>
+const textOf = (
+  { name }: Person,
+  { text, quoting, extras = [] }: StepOf<'mail'>,
+  answered: Mail | undefined,
+): string =>
+  [
+    text,
+    extras.includes('signature') && `${name}\n仓储部\n电话：021-55550101`,
+    answered && (quoting || extras.includes('quote')) && quoted(answered),
+  ]
+    .filter(Boolean)
+    .join('\n\n');
+
+const messageOf = (author: Person, step: StepOf<'mail'>, answered: Mail | undefined): string =>
   rawMail({
-    from: email,
+    from: author.email,
     subject: answered ? `Re: ${answered.subject}` : (step.subject ?? ''),
-    text: answered && step.quoting ? `${step.text}\n\n${quoted(answered)}` : step.text,
+    text: textOf(author, step, answered),
+    files: step.extras?.includes('file') ? { '报错日志.txt': Buffer.from('ORA-00060') } : {},
     headers: {
-      'To': answered?.replyTo ?? supportAddress(vendor),
+      'To': answered?.replyTo ?? supportAddress(author.vendor),
       'Cc': step.cc.join(', '),
       'Message-ID': `<${randomUUID()}@mail.example>`,
       'In-Reply-To': answered?.messageId ?? '',

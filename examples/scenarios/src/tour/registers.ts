@@ -1,4 +1,4 @@
-/** Enters the tour's systems into Perennial. The upgrades have customers of their own, because Acme has freezes and a notice period. */
+/** Enters the tour's systems into Perennial. The upgrades have customers of their own, because Acme has a notice period. */
 import { type Call, Refused } from '@perennial/legacy-erp/demo/http';
 import { z } from 'zod';
 import { contractOf, customers, release, rowOf } from '../demo/registers.ts';

@@ -1,7 +1,7 @@
 /** Recognises mail that a program sent (RFC 3834, and the habits of programs that ignore it). */
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { first, type Headers } from './headers.ts';
-import { type Part, typeParameter } from './mime.ts';
+import { leavesOf, type Part, typeParameter } from './mime.ts';
 
 /** It must be set off from the rest, so that a complaint about auto-replies is not taken for one. */
 const autoSubject =
@@ -59,4 +59,15 @@ export const automaticKind = (
   if (ownList) return undefined;
   const isList = headers.has('list-id') || headers.has('list-unsubscribe');
   return isList || /^\s*(bulk|list|junk)/i.test(first(headers, 'precedence')) ? 'bulk' : undefined;
+};
+
+/** Gmail's own type, and the disposition of RFC 9078. */
+export const isReaction = ({ type, headers }: Part): boolean =>
+  type === 'text/vnd.google.email-reaction+json' || /^reaction/i.test(first(headers, 'content-disposition'));
+
+export const buttonOf = (root: Part): InboundDraft['button'] => {
+  const parts = leavesOf(root);
+  if (parts.some(isReaction)) return 'reaction';
+  const isReply = (part: Part): boolean => /^reply$/i.test(typeParameter(part, 'method'));
+  return parts.some((part) => part.type === 'text/calendar' && isReply(part)) ? 'meetingReply' : undefined;
 };

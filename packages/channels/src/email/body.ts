@@ -2,9 +2,10 @@
 
 import { inboundLimits } from '@perennial/domain/inbound/rules';
 import { oneLine, shorten, withoutControls } from '@perennial/domain/text/rules';
-import { decodeHeader, first, idsIn } from './headers.ts';
+import { isReaction } from './automatic.ts';
+import { decodeHeader, first, idsIn, topHeaders } from './headers.ts';
 import { htmlToText } from './html-text.ts';
-import { contentOf, fileNameOf, isText, leavesOf, type Part, splitHeaders, textOf } from './mime.ts';
+import { contentOf, fileNameOf, isText, leavesOf, type Part, textOf } from './mime.ts';
 import { quotedLines } from './quotes.ts';
 
 /** `content` decodes it on each call, so that only one file is in memory at a time. */
@@ -38,7 +39,7 @@ const nameOf = (part: Part, index: number, charset?: string): string => {
   const given = tidyName(fileNameOf(part, charset));
   if (given) return given;
   if (/^message\/(rfc822|global)$/.test(part.type)) {
-    const subject = decodeHeader(first(splitHeaders(contentOf(part)).headers, 'subject'), charset);
+    const subject = decodeHeader(first(topHeaders(contentOf(part)).headers, 'subject'), charset);
     return `${oneLine(subject, 90).replace(/[/\\:*?"<>|]/g, '_') || 'message'}.eml`;
   }
   const image = /^image\/(\w+)/.exec(part.type)?.[1];
@@ -95,7 +96,7 @@ const saysMore = (html: string, plain: string): boolean => {
 };
 
 export const readBody = (root: Part, charset?: string): Text & { files: MailFile[] } => {
-  const parts = leavesOf(root).filter((part) => !isText(part) && !isSignature(part));
+  const parts = leavesOf(root).filter((part) => !isText(part) && !isSignature(part) && !isReaction(part));
   const files: (MailFile & { id?: string | undefined })[] = parts.map((part, i) => {
     const [id] = idsIn(first(part.headers, 'content-id'));
     const inline = id !== undefined && part.type.startsWith('image/');
@@ -123,8 +124,8 @@ export const readBody = (root: Part, charset?: string): Text & { files: MailFile
       const whole = text.replace(dataUrl, extract);
       const markup = whole.slice(0, room);
       room -= markup.length;
-      hasMeaningfulMarkup ||= meaningfulMarkup.test(markup);
-      const converted = htmlToText(markup, image, maxText);
+      const converted = htmlToText(markup, image);
+      hasMeaningfulMarkup ||= converted.hasSymbols || meaningfulMarkup.test(markup);
       isCut ||= converted.isCut || markup.length < whole.length;
       return converted.text;
     });

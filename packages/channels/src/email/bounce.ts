@@ -1,7 +1,8 @@
 /** Reads a report that a mail was not delivered: a DSN (RFC 3464), or the free text that many servers send instead. */
+import { unescape as unescapeUrl } from 'node:querystring';
 import { oneLine } from '@perennial/domain/text/rules';
 import { hasNullSender } from './automatic.ts';
-import { decodeHeader, first, idsIn, unescapeHex } from './headers.ts';
+import { decodeHeader, first, idsIn } from './headers.ts';
 import { contentOf, leavesOf, type Part, textOf } from './mime.ts';
 
 export type Bounce = {
@@ -31,10 +32,7 @@ const returnedHeaders = (root: Part, parts: Part[]): Bounce['returned'] => {
     copies.find((text) => /x-perennial-delivery:/i.test(text)) ??
     copies.find((text) => /message-id:/i.test(text)) ??
     '';
-  const delivery = Buffer.from(
-    unescapeHex(field(copy, 'X-Perennial-Delivery').split(/[\s<]/)[0] ?? '', '%'),
-    'latin1',
-  ).toString();
+  const delivery = unescapeUrl(field(copy, 'X-Perennial-Delivery').split(/[\s<]/)[0] ?? '');
   const ids = [
     field(copy, 'Message-ID'),
     field(copy, 'References'),

@@ -23,6 +23,9 @@ const joined = (lines: readonly string[]): string =>
     .replace(/^\n+/, '')
     .trimEnd();
 
+/** A line that is only one of our personal links, as `maskLinks` leaves it. */
+const isOwnLink = (line = ''): boolean => /^[\s>]*(?:[<(]?https?:\/\/[!-~]*\.x{20}[!-~]*\s*)+$/.test(line);
+
 const classify = (text: string, conversation: Conversation): Line[] => {
   const lines = text.split('\n');
   const simple = lines.map(simplified);
@@ -43,6 +46,7 @@ const classify = (text: string, conversation: Conversation): Line[] => {
   const kindOf = (at: number): Line['kind'] => {
     if (keys[at] === '') return 'empty';
     if (isQuoted[at] && isHeader[at]) return 'header';
+    if (isQuoted[at] && isOwnLink(lines[at])) return 'known';
     return isKnown[at] ? 'known' : 'new';
   };
   return lines.map((line, at) => ({
@@ -80,7 +84,7 @@ const markContext = (lines: readonly Line[]): void => {
   for (const [at, line] of lines.entries()) {
     if (line.kind !== 'known' || lines[at + 1]?.kind !== 'new') continue;
     isInline ||= at < lastKnown || /[?？]$/.test(line.text);
-    if (isInline) line.kind = 'context';
+    if (isInline && !isOwnLink(line.text)) line.kind = 'context';
   }
 };
 

@@ -48,13 +48,13 @@ const inlineAt = (
 };
 
 /** The mails that it forwards, the outermost first. A reply forwards only what is attached to it. */
-export function* forwardedIn(mail: Mail): Generator<Forwarded> {
+export async function* forwardedIn(mail: Mail): AsyncGenerator<Forwarded> {
   const lines = isReplySubject(mail.subject) ? [] : mail.text.split('\n');
   const simple = lines.map(simplified);
   const starts = [...simple.keys()].filter((at) => startsHeaderBlock(simple, at));
   for (const start of starts.slice(0, maxCandidates)) yield inlineAt(mail, lines, simple, start);
   for (const file of mail.files.filter(({ name }) => /\.eml$/i.test(name)).slice(0, maxCandidates)) {
-    const { from, subject, text, files } = readMail(file.content());
+    const { from, subject, text, files } = await readMail(file.content());
     yield {
       from,
       subject,

@@ -1,210 +1,193 @@
-/** Turns an HTML mail into plain text. No markup survives, so nothing in it can run or load later. */
+/** Turns an HTML mail into plain text, with `html-to-text`. No markup survives, so nothing in it can run or load later. */
 
+import { compile, type DomNode, type FormatCallback } from 'html-to-text';
 import { Parser } from 'htmlparser2';
+import {
+  type Attributes,
+  isHidden,
+  isQuote,
+  isRaised,
+  type Look,
+  lookOf,
+  type StyleSheet,
+  shownText,
+  styleSheetOf,
+} from './html-style.ts';
 import { type Cell, spanOf, tableLines } from './html-table.ts';
 import { historyMark } from './quotes.ts';
 
-type Attributes = Record<string, string>;
-
-const invisible = new Set(['script', 'style', 'title', 'template', 'svg', 'object', 'iframe', 'xml']);
-const blocks = new Set(
-  'address article aside blockquote center dd div dl dt fieldset figure footer form h1 h2 h3 h4 h5 h6 header hr li ol p pre section table td th tr ul'.split(
+const blocks =
+  'address article aside blockquote center dd div dl dt fieldset figure footer form h1 h2 h3 h4 h5 h6 header hr li main nav ol p pre section table td th tr ul'.split(
     ' ',
-  ),
-);
-
-/** The ids and classes with which mail programs mark the message that is answered, and the line that introduces it. */
-const quoteMarks =
-  /(?:^|\s)(?:x_)?(?:isReplyContent|ntes-mailmaster-quote|ntes-pcmail-quote|reply139content|gmail_attr|yahoo_quoted|protonmail_quote|zmail_extra|history-quote-wrapper)(?:\s|$)/;
-
-/** A blockquote without a border is only an indent. */
-const isQuote = (
-  tag: string,
-  { id = '', class: classes = '', type, style = '' }: Attributes,
-  hasBlockquotes: boolean,
-): boolean =>
-  quoteMarks.test(`${id} ${classes}`) ||
-  // Gmail puts inline answers into this element too, between the blockquotes.
-  (classes.includes('gmail_quote') && !hasBlockquotes) ||
-  (tag === 'blockquote' &&
-    (type === 'cite' || classes.includes('gmail_quote') || /border-left/i.test(style)));
-
-const isHidden = (tag: string, { style = '', hidden }: Attributes): boolean =>
-  invisible.has(tag) || hidden !== undefined || /display\s*:\s*none/i.test(style);
+  );
 
 /** The parser slows down with the depth, and no real mail comes near it. */
-const maxDepth = 1_000;
-/** Each level copies the lines inside it. The cells of a deeper table become plain lines. */
-const maxTables = 12;
+const maxDepth = 500;
+/** Each quote or table copies the lines inside it. Deeper ones become plain lines. */
+const maxCopies = 20;
 
-const isStruck = (tag: string, { style = '' }: Attributes): boolean =>
-  tag === 's' || tag === 'strike' || tag === 'del' || /line-through/i.test(style);
+/** Noncharacters, which mark struck-out pieces and the end of an exponent until their neighbours are known. */
+const [strike, exponentEnd] = ['\uffff', '\ufffe'];
 
-const isRaised = (tag: string, { style = '' }: Attributes): boolean =>
-  tag === 'sup' || /vertical-align\s*:\s*super/i.test(style);
-
-/** Excel and Word strike text out through a class of the style sheet. */
-const struckClasses = (html: string): Set<string> => {
-  const rules = html.includes('line-through')
-    ? html.matchAll(/\.([\w-]{1,40})\s{0,20}\{[^{}]{0,1000}line-through/g)
-    : [];
-  return new Set(Array.from(rules, ([, name = '']) => name));
+/** What an element passes on to its children. `rows` are those of the innermost table. */
+type Place = Look & {
+  copies: number;
+  isPre?: boolean;
+  isLink?: boolean;
+  rows?: Cell[][] | undefined;
+  list?: { last: number } | undefined;
 };
+
+type Conversion = {
+  image: (src: string) => string | undefined;
+  sheet: StyleSheet;
+  hasBlockquotes: boolean;
+  hasSymbols: boolean;
+  place: Place;
+};
+
+const wordsIn = ({ type, data = '', children = [] }: DomNode): string =>
+  type === 'text' ? data : children.map(wordsIn).join('');
 
 /** Ordinals and trade marks are raised too, but are no exponents. */
 const asExponent = (text: string): string => {
-  if (text.startsWith(strike)) return `${strike}^${text.slice(1)}`;
-  if (/^(?:st|nd|rd|th|tm|[®™©]|)$/i.test(text.trim())) return text;
-  return /^[-+−–]?[\w.]+$/.test(text.trim()) ? `^${text.trimStart()}` : `^(${text.trim()})`;
+  if (/^(?:st|nd|rd|th|tm|[®™©]|)$/i.test(text)) return text;
+  return `${/^[-+−–]?[\w.]+$/.test(text) ? `^${text}` : `^(${text})`}${exponentEnd}`;
 };
-
-/** A noncharacter, which marks struck-out pieces until neighbouring ones are joined. */
-const strike = '\uffff';
 
 const withoutScheme = (url: string): string => url.replace(/^https?:\/\/|\/$/g, '');
 
-type Element = {
-  hidden: boolean;
-  quotes: number;
-  tables: number;
-  pre: boolean;
-  struck: boolean;
-  /** Where its finished lines go: the whole text's, or a cell's. */
-  lines: string[];
-  /** Of the innermost table. */
-  rows?: Cell[][] | undefined;
-  raised?: boolean;
-  href?: string | undefined;
-  /** How many pieces the line had when it began. */
-  from?: number;
-  items?: number;
+/** The reader must see where a link leads, which its text may hide. */
+const linkTarget = (label: string, { href = '' }: Attributes): string =>
+  /^https?:\/\//i.test(href) && label && withoutScheme(href) !== withoutScheme(label) ? ` (${href})` : '';
+
+/** Outlook shows a reaction as a remote picture, with one of these names. */
+const reactionNames = /^(?:like|heart|celebrate|laugh|surprised|sad)$/;
+
+/** The text that stands for the element itself. */
+const leadOf = (tag: string, { src = '', alt = '' }: Attributes, { image, place }: Conversion): string => {
+  if (tag === 'hr') return '________________________________';
+  if (tag === 'li') return place.list ? `${++place.list.last}. ` : '- ';
+  const name = tag === 'img' ? (image(src) ?? reactionNames.exec(alt)?.[0]) : undefined;
+  return name === undefined ? '' : `[${name}]`;
+};
+
+const quoted = (text: string): string =>
+  text
+    .trim()
+    .replace(/^(?!>)/gm, ' ')
+    .replace(/^/gm, '>');
+
+/** Enters a table, row or cell, and returns what becomes of its text. */
+const tablePart = (
+  tag: string,
+  attributes: Attributes,
+  place: Place,
+): ((text: string) => string) | undefined => {
+  const { rows } = place;
+  if (tag === 'table') {
+    const outer = rows?.at(-1)?.at(-1);
+    if (outer) outer.hasTable = true;
+    const own = ++place.copies <= maxCopies ? [[]] : undefined;
+    place.rows = own;
+    return own && ((outsideCells) => [outsideCells.trim() || [], tableLines(own)].flat().join('\n'));
+  }
+  if (tag === 'tr') rows?.push([]);
+  if ((tag !== 'td' && tag !== 'th') || !rows) return undefined;
+  const cell: Cell = { lines: [], colspan: spanOf(attributes.colspan), rowspan: spanOf(attributes.rowspan) };
+  rows.at(-1)?.push(cell);
+  return (text) => {
+    cell.lines = text === '' ? [] : text.split('\n');
+    return '';
+  };
+};
+
+const formatElement: FormatCallback = (element, walk, builder) => {
+  const conversion: Conversion = Object(builder).metadata;
+  const { name: tag = '', attribs: attributes = {}, children = [] } = element;
+  if (isHidden(tag, attributes)) return;
+  const { place: parent, sheet, hasBlockquotes } = conversion;
+  const place: Place = { ...parent, ...lookOf(tag, attributes, sheet, parent) };
+  const marked = (text: string): string => {
+    const shown = shownText(text, place);
+    conversion.hasSymbols ||= shown !== text;
+    return place.struck ? shown.replace(/\S(?:.*\S)?/g, `${strike}$&${strike}`) : shown;
+  };
+  if (isRaised(tag, attributes)) return builder.addInline(marked(asExponent(wordsIn(element).trim())));
+  if (tag === 'ol') place.list = { last: (Number.parseInt(attributes.start ?? '', 10) || 1) - 1 };
+  if (tag === 'ul') place.list = undefined;
+  const isQuoted = isQuote(tag, attributes, hasBlockquotes) && ++place.copies <= maxCopies;
+  const layOut = tablePart(tag, attributes, place) ?? ((text: string) => text);
+  const isPre = !parent.isPre && (tag === 'pre' || /white-space\s*:\s*pre/i.test(attributes.style ?? ''));
+  const isBlock = isQuoted || blocks.includes(tag) || (isPre && wordsIn(element).includes('\n'));
+  const target = tag === 'a' && !parent.isLink ? linkTarget(wordsIn(element).trim(), attributes) : '';
+  place.isPre ||= isPre;
+  place.isLink ||= tag === 'a';
+
+  if (isBlock) builder.openBlock({ leadingLineBreaks: 1, isPre });
+  if (/^(x_)?divRplyFwdMsg$/.test(attributes.id ?? '')) {
+    builder.addInline(historyMark);
+    builder.addLineBreak();
+  }
+  builder.addInline(leadOf(tag, attributes, conversion));
+  for (const child of children) if (child.type === 'text') child.data = marked(child.data ?? '');
+  conversion.place = place;
+  walk(children, builder);
+  conversion.place = parent;
+  builder.addInline(target);
+  // A line break at the end of a block shows nothing.
+  const blockTransform = (text: string): string => {
+    const own = layOut(text.length > 1 && text.endsWith('\n') ? text.slice(0, -1) : text);
+    return isQuoted ? quoted(own) : own;
+  };
+  if (isBlock) builder.closeBlock({ trailingLineBreaks: 1, blockTransform });
+};
+
+/** The library's types lack the second parameter, which formatters read as `metadata`. */
+const convert: (html: string, metadata: Conversion) => string = compile({
+  wordwrap: false,
+  // Mail programs put text after the body, and nest whole documents.
+  baseElements: { selectors: [] },
+  formatters: { element: formatElement },
+  selectors: ['*', 'a', 'img', ...blocks].map((selector) => ({ selector, format: 'element' })),
+});
+
+/** The start of the HTML, up to an element that is nested too deeply. */
+const shallowPart = (html: string): string => {
+  let [depth, end] = [0, html.length];
+  const parser: Parser = new Parser({
+    onopentagname() {
+      if (++depth <= maxDepth) return;
+      end = parser.startIndex;
+      parser.pause();
+    },
+    onclosetag: () => depth--,
+  });
+  parser.end(html);
+  return html.slice(0, end);
 };
 
 /**
  * Quoted lines start with `>`, as in a text mail. Struck-out text is put between `~~`, and an exponent after `^`.
- * `image` returns the name under which an image is attached, if it is. Stops soon after `maxLength` characters.
+ * `image` returns the name under which an image is attached, if it is.
  */
 export const htmlToText = (
   html: string,
-  image: (src: string) => string | undefined,
-  maxLength: number,
-): { text: string; isCut: boolean } => {
-  const hasBlockquotes = /<blockquote/i.test(html);
-  const striking = struckClasses(html);
-  const root: Element = { hidden: false, quotes: 0, tables: 0, pre: false, struck: false, lines: [] };
-  const open: (Element & { tag: string })[] = [];
-  const current = (): Element => open.at(-1) ?? root;
-  let pieces: string[] = [];
-  let length = 0;
-  let isCut = false;
-  let followsExponent = false;
-  const stop = (): void => {
-    isCut = true;
-    parser.pause();
+  image: Conversion['image'],
+): { text: string; isCut: boolean; hasSymbols: boolean } => {
+  const read = shallowPart(html);
+  const conversion: Conversion = {
+    image,
+    sheet: styleSheetOf(read),
+    hasBlockquotes: /<blockquote/i.test(read),
+    hasSymbols: false,
+    place: { struck: false, font: '', copies: 0 },
   };
-  const addLine = (line: string): void => {
-    const { quotes, lines } = current();
-    lines.push(`${'>'.repeat(Math.min(quotes, 9))}${quotes ? ' ' : ''}${line}`.trimEnd());
-  };
-  const endLine = (evenIfEmpty = false): void => {
-    const line = pieces.join('').replaceAll(strike.repeat(2), '').replaceAll(strike, '~~');
-    if (evenIfEmpty || /[^ ]/.test(line)) addLine(line);
-    pieces = [];
-    followsExponent = false;
-  };
-  const write = (text: string): void => {
-    const added = (pieces.at(-1) ?? ' ').endsWith(' ') ? text.replace(/^ /, '') : text;
-    if (added === '') return;
-    if (followsExponent && /^\w/.test(added)) pieces.push(' ');
-    followsExponent = false;
-    pieces.push(current().struck && added.trim() !== '' ? `${strike}${added}${strike}` : added);
-    length += added.length;
-    if (length > maxLength) stop();
-  };
-  const writeLines = (text: string): void =>
-    text.split('\n').forEach((part, i) => {
-      if (i > 0) endLine(true);
-      write(part.replaceAll(' ', '\u00a0'));
-    });
-  const startTablePart = (tag: string, attributes: Attributes, element: Element): void => {
-    const { rows } = element;
-    if (tag === 'table') {
-      const outer = rows?.at(-1)?.at(-1);
-      if (outer) outer.hasTable = true;
-      element.tables += 1;
-      element.rows = element.tables <= maxTables ? [[]] : undefined;
-    }
-    if (tag === 'tr') rows?.push([]);
-    if ((tag !== 'td' && tag !== 'th') || !rows) return;
-    // The row gets the table's quote marks.
-    element.quotes = 0;
-    element.lines = [];
-    rows.at(-1)?.push({
-      lines: element.lines,
-      colspan: spanOf(attributes.colspan),
-      rowspan: spanOf(attributes.rowspan),
-    });
-  };
-  const start = (tag: string, attributes: Attributes, parent: Element): void => {
-    startTablePart(tag, attributes, current());
-    if (tag === 'br') endLine(true);
-    if (/^(x_)?divRplyFwdMsg$/.test(attributes.id ?? '')) writeLines(`${historyMark}\n`);
-    if (tag === 'hr') writeLines('________________________________');
-    if (tag === 'li') write(parent.items === undefined ? '- ' : `${++parent.items}. `);
-    const name = tag === 'img' ? image(attributes.src ?? '') : undefined;
-    if (name !== undefined) write(`[${name}]`);
-  };
-  const finish = (tag: string, { href, from = 0, raised, quotes, rows = [] }: Element): void => {
-    if (raised && pieces.length > from) {
-      pieces.push(asExponent(pieces.splice(from).join('')));
-      followsExponent = true;
-    }
-    // The reader must see where a link leads, which its text may hide.
-    const label = href === undefined ? '' : pieces.slice(from).join('').trim();
-    if (href && label && withoutScheme(href) !== withoutScheme(label)) write(` (${href})`);
-    if (blocks.has(tag) || quotes > (open.at(-2)?.quotes ?? 0)) endLine();
-    if (tag === 'table') tableLines(rows).forEach(addLine);
-  };
-  const close = (): void => {
-    const element = open.at(-1);
-    if (element && !element.hidden) finish(element.tag, element);
-    open.pop();
-  };
-  const parser: Parser = new Parser({
-    onopentag(tag, attributes) {
-      const parent = current();
-      const { class: classes = '', style = '', href = '' } = attributes;
-      const hidden = parent.hidden || isHidden(tag, attributes);
-      const quote = isQuote(tag, attributes, hasBlockquotes);
-      if (!hidden && (quote || blocks.has(tag))) endLine();
-      open.push({
-        tag,
-        hidden,
-        lines: parent.lines,
-        rows: parent.rows,
-        tables: parent.tables,
-        quotes: parent.quotes + Number(quote),
-        pre: parent.pre || tag === 'pre' || /white-space\s*:\s*pre/i.test(style),
-        struck:
-          parent.struck || isStruck(tag, attributes) || classes.split(' ').some((name) => striking.has(name)),
-        raised: isRaised(tag, attributes) && !parent.raised,
-        href: tag === 'a' && /^https?:\/\//i.test(href) ? href : undefined,
-        from: pieces.length,
-        ...(tag === 'ol' && { items: (Number.parseInt(attributes.start ?? '', 10) || 1) - 1 }),
-      });
-      if (open.length > maxDepth) stop();
-      if (!hidden) start(tag, attributes, parent);
-    },
-    ontext(text) {
-      if (current().hidden) return;
-      if (current().pre) writeLines(text);
-      else write(text.replace(/[ \t\r\n\f]+/g, ' '));
-    },
-    onclosetag: close,
-  });
   // Word splits one exponent where its font changes.
-  parser.end(html.replace(/<\/sup><sup>/gi, ''));
-  while (open.length > 0) close();
-  endLine();
-  return { text: root.lines.join('\n'), isCut };
+  const text = convert(read.replace(/<\/sup><sup>/gi, ''), conversion)
+    .replace(/\ufffe(\uffff*)(?=\w)/g, '$1 ')
+    .replaceAll(exponentEnd, '')
+    .replace(/\uffff( ?)\uffff/g, '$1')
+    .replaceAll(strike, '~~');
+  return { text, isCut: read.length < html.length, hasSymbols: conversion.hasSymbols };
 };

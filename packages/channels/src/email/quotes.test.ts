@@ -16,9 +16,9 @@ const conversation = {
   ],
 };
 
-const read = (type: string, body: string, subject = 'Re: 拣货单') => {
+const read = async (type: string, body: string, subject = 'Re: 拣货单') => {
   const raw = `From: wang@acme.example\nSubject: ${subject}\nContent-Type: text/${type}; charset=utf-8\n\n${body}`;
-  return foldQuotes(readMail(Buffer.from(raw)).text, conversation);
+  return foldQuotes((await readMail(Buffer.from(raw))).text, conversation);
 };
 
 const added = '还是不行。\n请再看看。';
@@ -48,8 +48,8 @@ const textQuotes = {
   'marks alone': `> ${old}`,
 };
 
-test.each(Object.entries(textQuotes))('folds the text quote of %s', (_, quote) => {
-  const { text, quoted } = read('plain', `${added}\n\n${quote}\n`);
+test.each(Object.entries(textQuotes))('folds the text quote of %s', async (_, quote) => {
+  const { text, quoted } = await read('plain', `${added}\n\n${quote}\n`);
   expect(text).toBe(added);
   expect(quoted).toContain(old);
 });
@@ -73,34 +73,39 @@ const htmlQuotes = {
   'Apple Mail': `<div><br><blockquote type="cite"><div>2026年1月5日 09:00，支持 写道：</div><br><div>${old}</div></blockquote></div>`,
 };
 
-test.each(Object.entries(htmlQuotes))('folds the HTML quote of %s', (_, quote) => {
-  const { text, quoted } = read('html', `<div>还是不行。</div><div>请再看看。</div><div><br></div>${quote}`);
+test.each(Object.entries(htmlQuotes))('folds the HTML quote of %s', async (_, quote) => {
+  const { text, quoted } = await read(
+    'html',
+    `<div>还是不行。</div><div>请再看看。</div><div><br></div>${quote}`,
+  );
   expect(text).toBe(added);
   expect(quoted).toContain(old);
 });
 
 const intro = 'On 5 Jan 2026, at 09:00, Support <s@vendor.example> wrote:';
 
-test('keeps inline answers with their questions, and folds the rest', () => {
+test('keeps inline answers with their questions, and folds the rest', async () => {
   const answers = `> Which site?\n\nSuzhou.\n\n> Since when?\n\nMonday.`;
-  expect(read('plain', `${intro}\n${answers}\n\n> Regards\n> Li`)).toMatchObject({
+  expect(await read('plain', `${intro}\n${answers}\n\n> Regards\n> Li`)).toMatchObject({
     text: answers,
     quoted: `${intro}\n\n> Regards\n> Li`,
   });
 });
 
-test('keeps inline answers in Gmail HTML', () => {
+test('keeps inline answers in Gmail HTML', async () => {
   const quote = (text: string) => `<blockquote class="gmail_quote">${text}</blockquote>`;
-  const { text } = read(
+  const { text } = await read(
     'html',
     `Hi<div class="gmail_quote">${quote('Which site?')}<div>Suzhou.</div>${quote('Since when?')}<div>Monday.</div></div>`,
   );
   expect(text).toBe('Hi\n> Which site?\nSuzhou.\n> Since when?\nMonday.');
 });
 
-test('keeps an answer below the quote, and a signature', () => {
-  expect(read('plain', `${intro}\n> ${old}\n\n${added}`).text).toBe(added);
-  expect(read('plain', `${added}\n\n${intro}\n> ${old}\n\n-- \n王芳`).text).toBe(`${added}\n\n--\n王芳`);
+test('keeps an answer below the quote, and a signature', async () => {
+  expect((await read('plain', `${intro}\n> ${old}\n\n${added}`)).text).toBe(added);
+  expect((await read('plain', `${added}\n\n${intro}\n> ${old}\n\n-- \n王芳`)).text).toBe(
+    `${added}\n\n--\n王芳`,
+  );
 });
 
 test.each([
@@ -124,58 +129,58 @@ test.each([
     'Re: x',
     'The transfer fails.\nFrom: store A\nTo: store B\nDate: 5 Jan\nPlease check.',
   ],
-])('does not cut %s', (_, subject, body) => {
-  const mail = read('plain', body, subject);
+])('does not cut %s', async (_, subject, body) => {
+  const mail = await read('plain', body, subject);
   expect(mail.text).toBe(body);
   expect(mail.quoted).toBeUndefined();
 });
 
-test('a header in another language is shown, and the quote below it is folded', () => {
+test('a header in another language is shown, and the quote below it is folded', async () => {
   const header = '<hr><div id="divRplyFwdMsg"><b>Fra:</b> Support<br><b>Sendt:</b> mandag</div>';
-  expect(read('html', `Nej${header}<div>${long}</div>`)).toMatchObject({
+  expect(await read('html', `Nej${header}<div>${long}</div>`)).toMatchObject({
     text: expect.stringContaining('Fra: Support'),
     quoted: long,
   });
 });
 
-test('a quote is recognised after it was wrapped and its links were repeated, but not after a word was changed', () => {
+test('a quote is recognised after it was wrapped and its links were repeated, but not after a word was changed', async () => {
   const quote = `> ${long.replace('of the ', 'of the\n> ').replace('find ', 'find\n> ')}\n> https://desk.example/t/1<https://scan.example/?u=1>`;
-  expect(read('plain', `No\n\n${intro}\n${quote}`).text).toBe('No');
-  expect(read('plain', `No\n\n${intro}\n${quote.replace('can', 'cannot')}`).text).toContain('cannot');
+  expect((await read('plain', `No\n\n${intro}\n${quote}`)).text).toBe('No');
+  expect((await read('plain', `No\n\n${intro}\n${quote.replace('can', 'cannot')}`)).text).toContain('cannot');
 });
 
-test('a short answer is shown although the ticket has the same words elsewhere', () => {
-  expect(read('plain', `见下\n\n${block(': ')}\nA01 还是 A02？\nA02\n今晚能否停机？\n好的`).text).toBe(
-    '见下\n\n> A01 还是 A02？\nA02\n> 今晚能否停机？\n好的',
-  );
+test('a short answer is shown although the ticket has the same words elsewhere', async () => {
+  expect(
+    (await read('plain', `见下\n\n${block(': ')}\nA01 还是 A02？\nA02\n今晚能否停机？\n好的`)).text,
+  ).toBe('见下\n\n> A01 还是 A02？\nA02\n> 今晚能否停机？\n好的');
 });
 
-test('an answer below a quote of a megabyte is shown', () => {
-  expect(read('plain', `${intro}\n${`> ${long}\n`.repeat(11_000)}\n${added}`).text).toBe(added);
+test('an answer below a quote of a megabyte is shown', async () => {
+  expect((await read('plain', `${intro}\n${`> ${long}\n`.repeat(11_000)}\n${added}`)).text).toBe(added);
 });
 
 test.each([
   ['plain', textQuotes],
   ['html', htmlQuotes],
-])('a sentence that is planted anywhere in a %s reply is shown', (type, quotes) => {
+])('a sentence that is planted anywhere in a %s reply is shown', async (type, quotes) => {
   const sentences = fc.constantFrom(
     '过期批次又发出去了',
     '批号是 MJ7，请勿重算。',
     'Do not ship lot 7',
     'it failed again.',
   );
-  fc.assert(
-    fc.property(
+  await fc.assert(
+    fc.asyncProperty(
       fc.constantFrom(...Object.values(quotes)),
       sentences,
       fc.nat(),
       fc.boolean(),
-      (quote, sentence, position, isOwnLine) => {
+      async (quote, sentence, position, isOwnLine) => {
         const lineBreak = type === 'html' ? '<br>' : '\n';
         const pieces = `谢谢${lineBreak}${quote}`.match(/<[^<>]*>|&\w+;|./gs);
         const gap = isOwnLine ? lineBreak : ' ';
         const body = pieces.toSpliced(position % (pieces.length + 1), 0, `${gap}${sentence}${gap}`).join('');
-        expect(read(type, body).text).toContain(sentence);
+        expect((await read(type, body)).text).toContain(sentence);
       },
     ),
     { numRuns: 2_000 },

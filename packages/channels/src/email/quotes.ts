@@ -82,7 +82,7 @@ export const quotedLines = (lines: readonly string[], simple = lines.map(simplif
 };
 
 /** Like `quotedLines`, but a rule starts a quote only above a header field: senders also draw one above a log or a list. */
-export const introducedQuoteLines = (lines: readonly string[]): boolean[] => {
+const introducedQuoteLines = (lines: readonly string[]): boolean[] => {
   const simple = lines.map(simplified);
   const isOwnRule = (line: string, at: number): boolean =>
     rule.test(line) && !fieldIn(simple.slice(at + 1, at + 4).find(Boolean));
@@ -90,4 +90,24 @@ export const introducedQuoteLines = (lines: readonly string[]): boolean[] => {
     lines,
     simple.map((line, at) => (isOwnRule(line, at) ? '' : line)),
   );
+};
+
+/** The most lines from "On Monday, … wrote:" to the first quoted one. */
+const introductionLines = 4;
+
+/** A quote without `>` runs to the end, so it may hold words of the sender. Below a marked one, those are `own`. */
+export const splitQuotes = (text: string): { own: string; quoted: string } => {
+  const lines = text.split('\n');
+  const toTheEnd = introducedQuoteLines(lines);
+  const marked = lines.map((line) => line.trimStart().startsWith('>'));
+  const start = toTheEnd.findIndex((isQuoted, at) => isQuoted && !marked[at]);
+  const introduction = marked.slice(start, start + introductionLines).indexOf(true);
+  const isQuoted = (at: number): boolean | undefined =>
+    introduction < 0 ? toTheEnd[at] : marked[at] || (at >= start && at < start + introduction);
+  const joined = (wanted: boolean): string =>
+    lines
+      .filter((_, at) => isQuoted(at) === wanted)
+      .join('\n')
+      .trim();
+  return { own: joined(false), quoted: joined(true) };
 };

@@ -3,22 +3,22 @@
 import { createHash } from 'node:crypto';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { automaticKind } from './automatic.ts';
+import { automaticKind, buttonOf } from './automatic.ts';
 import { type MailFile, readBody } from './body.ts';
 import { type Bounce, readBounce } from './bounce.ts';
 import { type Unopened, unpack } from './containers/unpack.ts';
-import { decodeHeader, first, type Headers, idsIn, type Mailbox, mailboxesIn } from './headers.ts';
 import {
-  leavesOf,
-  messageBytes,
-  type Part,
-  parseMime,
-  splitHeaders,
-  typeParameter,
-  UnreadableMail,
-} from './mime.ts';
+  decodeHeader,
+  first,
+  type Headers,
+  idsIn,
+  type Mailbox,
+  mailboxesIn,
+  topHeaders,
+} from './headers.ts';
+import { leavesOf, messageBytes, type Part, parseMime, typeParameter, UnreadableMail } from './mime.ts';
 
-export type Mail = Pick<InboundDraft, 'text' | 'automatic'> & {
+export type Mail = Pick<InboundDraft, 'text' | 'automatic' | 'button'> & {
   /** The Message-ID, or a hash of the content if it has none. */
   id: string;
   /** The address is empty if the mail names no sender. */
@@ -44,13 +44,13 @@ export type Mail = Pick<InboundDraft, 'text' | 'automatic'> & {
 const maxReferences = 50;
 
 /** Leaves out the trace headers, which differ when a gateway delivers the same mail again. */
-const contentId = ({ headers, body }: Pick<Part, 'headers' | 'body'>): string => {
+const contentId = (message: Buffer): string => {
+  const { headers, body } = topHeaders(message);
   const own = ['from', 'to', 'date', 'subject'].map((name) => first(headers, name));
   return `sha256:${createHash('sha256').update(JSON.stringify(own)).update(body).digest('hex')}`;
 };
 
-const envelopeOf = (root: Pick<Part, 'headers' | 'body'>, charset?: string) => {
-  const { headers } = root;
+const envelopeOf = (message: Buffer, headers: Headers, charset?: string) => {
   const mailboxes = (...names: string[]): Mailbox[] =>
     names.flatMap((name) => mailboxesIn(headers.get(name), charset));
   const addresses = (...names: string[]): string[] => [
@@ -66,7 +66,7 @@ const envelopeOf = (root: Pick<Part, 'headers' | 'body'>, charset?: string) => {
     ...idsIn(first(headers, 'references')).reverse(),
   ];
   return {
-    id: idsIn(first(headers, 'message-id'))[0] ?? contentId(root),
+    id: idsIn(first(headers, 'message-id'))[0] ?? contentId(message),
     from: { address, name: oneLine(name, 100) },
     oneAuthor: authors.length === 1 && headers.get('from')?.length === 1,
     subject: oneLine(decodeHeader(first(headers, 'subject'), charset), 500),
@@ -79,14 +79,17 @@ const envelopeOf = (root: Pick<Part, 'headers' | 'body'>, charset?: string) => {
 };
 
 /** Only the headers, of a mail that is too large or too broken to be read. */
-export const readEnvelope = (raw: Uint8Array): Mail => ({
-  ...envelopeOf(splitHeaders(messageBytes(raw))),
-  text: '',
-  files: [],
-  unopened: [],
-  isCut: false,
-  unreadable: true,
-});
+export const readEnvelope = (raw: Uint8Array): Mail => {
+  const message = messageBytes(raw);
+  return {
+    ...envelopeOf(message, topHeaders(message).headers),
+    text: '',
+    files: [],
+    unopened: [],
+    isCut: false,
+    unreadable: true,
+  };
+};
 
 /** A web form, or a group that rewrites From, sends under our own address and names the author elsewhere. */
 const relayedAuthor = (
@@ -102,16 +105,18 @@ const relayedAuthor = (
   return { address: author?.address ?? '', name: oneLine(name, 100) };
 };
 
-const readParts = (root: Part, own: readonly string[]): Mail => {
+const readParts = async (message: Buffer, own: readonly string[]): Promise<Mail> => {
+  const root = await parseMime(message);
   const charset = leavesOf(root)
     .map((part) => typeParameter(part, 'charset'))
     .find((label) => label && !/^utf-?16/i.test(label));
-  const envelope = envelopeOf(root, charset);
+  const envelope = envelopeOf(message, root.headers, charset);
   const { from, subject } = envelope;
-  const { root: unpacked, unopened } = unpack(root);
+  const { root: unpacked, unopened } = await unpack(root);
   const body = readBody(unpacked, charset);
   const bounce = readBounce(root, { from: from.address, subject, text: body.text });
   const automatic = bounce ? undefined : automaticKind(root, subject, body.text, own);
+  const button = buttonOf(root);
   const isRelayed = own.includes(from.address) && automatic !== 'loop';
   const isEmpty = subject === '' && body.text === '' && body.files.length === 0;
   return {
@@ -121,14 +126,15 @@ const readParts = (root: Part, own: readonly string[]): Mail => {
     ...(isRelayed && { from: relayedAuthor(root, from, own, charset), oneAuthor: false }),
     ...(bounce ? { bounce } : {}),
     ...(automatic ? { automatic } : {}),
+    ...(button && { button }),
     unreadable: !bounce && !automatic && (from.address === '' || isEmpty),
   };
 };
 
 /** `own` holds the vendor's support addresses, in lower case. */
-export const readMail = (raw: Uint8Array, own: readonly string[] = []): Mail => {
+export const readMail = async (raw: Uint8Array, own: readonly string[] = []): Promise<Mail> => {
   try {
-    return readParts(parseMime(messageBytes(raw)), own);
+    return await readParts(messageBytes(raw), own);
   } catch (error) {
     if (error instanceof UnreadableMail) return readEnvelope(raw);
     throw error;

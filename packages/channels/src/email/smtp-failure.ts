@@ -43,5 +43,6 @@ export const smtpFailure = (cause: unknown): DeliveryFailed => {
   if (!mailErrors.has(String(code)) || reply === 421 || (isTransient && command === 'MAIL FROM'))
     return new DeliveryFailed(reason, { retryable: true, destination: 'busy', cause });
   const retryable = isTransient || isLimit || loginReplies.has(Number(reply)) || temporary.test(text);
-  return new DeliveryFailed(reason, { retryable, cause });
+  // The server's own words, without the library's English around them.
+  return new DeliveryFailed(String(response) || reason, { retryable, cause });
 };

@@ -9,9 +9,9 @@ import { isVerified, type VerifyOptions } from './verify.ts';
 const keys = generateKeyPairSync('rsa', { modulusLength: 1_024 });
 const record = `v=DKIM1; k=rsa; p=${keys.publicKey.export({ type: 'spki', format: 'der' }).toString('base64')}`;
 
-const verified = (source: string, options: Partial<VerifyOptions> = {}) => {
+const verified = async (source: string, options: Partial<VerifyOptions> = {}) => {
   const raw = Buffer.from(source);
-  return isVerified(raw, readMail(raw), {
+  return isVerified(raw, await readMail(raw), {
     trustedServers: ['mx.vendor.example'],
     resolveTxt: async () => [[record]],
     ...options,

@@ -15,7 +15,7 @@ export const saveFile = (cli: Cli, name: string, content: string | Uint8Array): 
   writeFile(resolve(cli.cwd, name), content).catch(cannotWrite(name));
 
 /** Saves the text and confirms it. */
-export const writeOut = async (cli: Cli, file: string, text: string): Promise<void> => {
+export const writeOut = async (cli: Cli, file: string, text: string | Uint8Array): Promise<void> => {
   await saveFile(cli, file, text);
   cli.printResult({ file, bytes: Buffer.byteLength(text) }, (result) => t('file.written', result));
 };

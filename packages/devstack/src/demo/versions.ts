@@ -3,22 +3,22 @@ import type { RegisterRow } from '@perennial/domain/register/schema';
 
 const customers = ['acme', 'bohai'];
 
-/** Of each customer, not of everybody: the sites of `demo:upgrade` are upgraded on any day of the year. */
-export const demoFreezes: RegisterRow<'freezes'>[] = customers.flatMap((customer) => [
+/** Only Bohai has them: the demo's upgrades and Acme's cutovers run on any day of the year. */
+export const demoFreezes: RegisterRow<'freezes'>[] = [
   {
-    id: `${customer}-month-end`,
-    customer,
+    id: 'bohai-month-end',
+    customer: 'bohai',
     name: { zh: '月末结账', en: 'Month-end closing' },
     when: { kind: 'month-end', calendar: 'cn-office', before: 2, after: 1 },
     emergency: true,
   },
   {
-    id: `${customer}-long-holidays`,
-    customer,
+    id: 'bohai-long-holidays',
+    customer: 'bohai',
     name: { zh: '长假前后', en: 'Around long holidays' },
     when: { kind: 'holidays', calendar: 'cn-office', minDays: 7, before: 1, after: 1 },
   },
-]);
+];
 
 /** Of the year after `year`, so that nobody is behind it. */
 export const demoVersionPlans = (year: number): RegisterRow<'version-plans'>[] =>

@@ -28,7 +28,7 @@ const keep = async (folder: string, head: string, body: Readable): Promise<strin
   return name;
 };
 
-/** Accepts every mail on loopback, without login or TLS, and answers 250 once it is on disk. */
+/** Accepts mail on loopback, without login or TLS, and answers 250 once it is on disk. It refuses the domain `.invalid` (RFC 2606). */
 export const mailSink = (folder: string): SMTPServer =>
   new SMTPServer({
     authOptional: true,
@@ -36,6 +36,12 @@ export const mailSink = (folder: string): SMTPServer =>
     disableReverseLookup: true,
     logger: false,
     size: 50 << 20,
+    onRcptTo: ({ address }, _, done) =>
+      done(
+        /\.invalid$/i.test(address)
+          ? Object.assign(new Error('5.1.1 No such mailbox'), { responseCode: 550 })
+          : null,
+      ),
     onData: (stream, session, done) => {
       const from = session.envelope.mailFrom ? session.envelope.mailFrom.address : '';
       const to = session.envelope.rcptTo.map((r) => r.address);

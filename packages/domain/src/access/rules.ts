@@ -71,6 +71,8 @@ export const mayCommand: Record<CommandName, readonly Role[]> = {
   'merge': staff,
   'absorb': [],
   'delivery-failed': [],
+  'delivery-settled': [],
+  'rate': ['customer', 'customer-owner'],
 };
 
 const platform = {

@@ -1,7 +1,9 @@
 /** Drafts an article from a solved ticket. Internal notes are left out. */
+
 import { label } from '@perennial/messages/labels';
 import type { TicketEvent } from '../audit/rules.ts';
 import { markdownText, withoutControls } from '../text/rules.ts';
+import { sourceOf } from '../ticket/context/rules.ts';
 import { isAnswer } from '../ticket/message/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
 import { type ArticleContent, maxBodyLength } from './rules.ts';
@@ -42,5 +44,12 @@ export const articleFromTicket = (
     .filter(([name, parts]) => parts.length > 0 || name === 'solution')
     .flatMap(([name, parts]) => [`## ${label(language, 'articleSection', name)}`, ...parts])
     .join('\n\n');
-  return { title, body, language, visibility: 'internal', modules: [module], roles: [] };
+  return {
+    title,
+    body,
+    language,
+    visibility: 'internal',
+    modules: sourceOf(ticket, 'module') === 'unknown' ? [] : [module],
+    roles: [],
+  };
 };

@@ -31,11 +31,17 @@ export const asksForStatus = (text: string): boolean => {
 };
 
 const courtesy =
-  /\b(?:thanks?|thank you|thx|many|a lot|very much|ok(?:ay)?|great|got it|noted|received|cheers)\b|非常|感谢|谢谢|多谢|好的|收到|辛苦|[你您们了啦]/g;
+  /\b(?:thank you|thanks?|thx|many|a lot|(?:very|so) much|ok(?:ay)?|great|perfect|got it|noted|received|cheers)\b|非常|十分|感[谢謝]|[谢謝]{2}|多[谢謝]|好的|收到|明白|辛苦|[你您们了啦👍🙏👌]/gu;
+
+/** These make thanks no less pure, but are none by themselves. */
+const pleasantries =
+  /\b(?:for (?:your|the) (?:(?:quick|prompt|fast) )?(?:help|support|reply|answer|response)|hi|hello|dear|team|again)\b|[你您]好|各位|大家|的?(?:及时)?(?:支持|帮助|回复|解答)/g;
+
+export const surnames =
+  '王李张刘陈杨黄赵周吴徐孙马朱胡郭何林罗高郑梁谢宋唐许韩冯邓曹彭曾肖田董潘袁蔡蒋余于杜叶程魏苏吕丁任卢姚沈钟姜崔谭陆范汪廖石金韦贾夏方邹熊孟秦邱侯江尹薛闫段雷龙黎史陶贺毛郝顾龚邵万覃武钱戴严莫孔';
 
 /** 周工 or 李经理, but not 停工. */
-const addressee =
-  /[小老]?[王李张刘陈杨黄赵周吴徐孙马朱胡郭何林罗高郑梁谢宋唐许韩冯邓曹彭曾肖田董潘袁蔡蒋余于杜叶程魏苏吕丁任卢姚沈钟姜崔谭陆范汪廖石金韦贾夏方邹熊孟秦邱侯江尹薛闫段雷龙黎史陶贺毛郝顾龚邵万覃武钱戴严莫孔](?:工|总|经理|老师)/g;
+const addressee = new RegExp(`[小老]?[${surnames}](?:工|总|经理|老师)`, 'g');
 const solved =
   /\b(?:it )?(?:works(?: now)?|(?:is )?(?:solved|fixed))\b|(?:问题)?(?:确认|已经?)解决|解决了|可以关闭|可以了|没问题了|好了/g;
 
@@ -48,7 +54,7 @@ export const isCourtesy = (text: string): boolean => {
   const words = [...confirms, courtesy];
   return (
     text.length <= maxQuery &&
-    words.some((one) => read.search(one) >= 0) &&
-    consistsOf(read, ...words, addressee)
+    words.some((one) => read.replace(pleasantries, '').search(one) >= 0) &&
+    consistsOf(read, addressee, pleasantries, ...words)
   );
 };

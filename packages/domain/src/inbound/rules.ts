@@ -1,5 +1,6 @@
 /** The one form into which every adapter turns what arrives on its channel. */
 
+import type { MessageParams } from '@perennial/messages/plain';
 import type { NoticeChannel } from '../notice/rules.ts';
 import type { Actor } from '../scope/rules.ts';
 import type { MessageAttachment } from '../ticket/message/rules.ts';
@@ -11,6 +12,7 @@ export const inboundChannels = [
   'phone',
   'chatbot',
   'self-diagnosis',
+  'portal',
 ] as const satisfies TicketChannel[];
 export type InboundChannel = (typeof inboundChannels)[number];
 
@@ -32,6 +34,8 @@ export type TicketFacts = { site?: string; module?: string; impact?: Impact; urg
 export type Intent =
   | ({ kind: 'open' } & TicketFacts)
   | { kind: 'append'; ticket: string }
+  /** The text is on the ticket already, and may report an outage. */
+  | { kind: 'review'; ticket: string }
   | { kind: 'status'; ticket?: string }
   /** Needs a person, such as a missed call. */
   | { kind: 'triage'; reason: TriageReason };
@@ -57,6 +61,8 @@ export type InboundDraft = {
   /** The message as it arrived. Only staff can download it. */
   original?: MessageAttachment;
   cc?: string[];
+  /** How many further addresses were copied. */
+  moreCc?: number;
   /** The ticket that a valid reply token or a reference to one of our own messages names. */
   thread?: string;
   /** The `externalId`s of earlier inbound messages that this one answers, the nearest first. */
@@ -66,14 +72,16 @@ export type InboundDraft = {
   replyTo?: { channel: NoticeChannel; address: string };
   /** Sent by a program, so it gets no automatic answer. */
   automatic?: (typeof automaticKinds)[number];
+  /** A MIME part says that a mail program wrote it at the press of this button. */
+  button?: 'reaction' | 'meetingReply';
   /** The colleague who passed it on. Their remark becomes an internal note. */
   forwardedBy?: { name: string; remark: string };
   /** It carries the sender's personal token for `thread`, which allows at most this visibility. `cc` then has all other recipients. */
   staffReply?: 'public' | 'internal';
   /** The sender confirmed that the system is down, by a link or a button. */
   confirmsOutage?: true;
-  /** A report that one of our deliveries did not arrive. A delay is not `final`. */
-  bounce?: { delivery?: string; recipient?: string; reason: string; final: boolean };
+  /** A report that one of our deliveries did not arrive. A delay is not `final`. `isOver`: its replay has been sent. */
+  bounce?: { delivery?: string; recipient?: string; reason: string; final: boolean; isOver?: true };
   /** The adapter could not read it, so it waits for a person. */
   fault?: 'tooLarge' | 'unreadable';
   adoption?: Adoption;
@@ -165,6 +173,8 @@ export type InboundMessage = InboundDraft & {
     reason: TriageReason;
     /** Why the ticket or command was refused, or why processing failed. */
     detail?: string;
+    detailCode?: string;
+    detailParams?: MessageParams;
     dueAt: number;
     handled?: { by: string; at: number; note?: string };
     remindedAt?: number;

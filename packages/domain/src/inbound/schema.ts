@@ -11,6 +11,7 @@ const line = (max: number) => z.string().trim().min(1).max(max);
 export const inboundQuery = z.strictObject({
   outcome: z.enum(inboundOutcomes).optional().describe('`triage` lists the triage inbox, oldest first'),
   channel: z.enum(inboundChannels).optional(),
+  ticket: ticketNumber.optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
   cursor: z.string().max(500).optional(),
 });
@@ -33,6 +34,10 @@ export const adoptBody = z
     impact: z.enum(impacts).optional(),
     urgency: z.enum(urgencies).optional(),
     remember: z.boolean().default(false).describe('Links the sender’s address to the customer'),
+    rememberDomain: z
+      .boolean()
+      .default(false)
+      .describe('Adds the domain of the sender’s address to the customer’s `mailDomains`'),
   })
   .refine(({ customer, ticket }) => (customer === undefined) !== (ticket === undefined), {
     path: ['customer'],

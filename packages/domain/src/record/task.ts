@@ -13,6 +13,8 @@ export const taskActions = [
   'confirm',
   'consent',
   'contact',
+  'resend',
+  'judge',
   'cut-over',
   'request-sign-off',
   'decide',

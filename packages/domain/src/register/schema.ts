@@ -6,6 +6,7 @@
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { z } from 'zod';
 import { freezeRow } from '../freeze/schema.ts';
+import { isPublicMailDomain } from '../inbound/mail-domain.ts';
 import { closed } from '../input/closed.ts';
 import { millisecondsIn } from '../input/milliseconds.ts';
 import { rule } from '../input/rule.ts';
@@ -25,12 +26,22 @@ const text = (max: number) => z.string().trim().min(1).max(max);
 const instant = z.iso.datetime({ offset: true });
 const wallTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, rule('input.clockTime'));
 
+const mailDomain = z
+  .string()
+  .trim()
+  .toLowerCase()
+  .overwrite((domain) => domain.replace(/^@/, ''))
+  .regex(z.regexes.domain, rule('customer.mailDomainFormat'))
+  .refine((domain) => !isPublicMailDomain(domain), rule('customer.publicMailDomain'));
+
 export const customerRow = closed({
   id: registerId,
   name: text(200),
   tier: z.enum(['standard', 'premium']).default('standard'),
   locale: z.enum(['zh-CN', 'en']).default('zh-CN'),
   contacts: contactList.default([]),
+  /** A verified mail from one of these is the customer's, also from an address that nobody has listed. */
+  mailDomains: z.array(mailDomain).max(20).optional(),
   /** Read-only once the customer exists: set by a workbook import, and cleared by `POST /v1/held-customers/release`. */
   notificationsHeld: z.literal(true).optional(),
   /** For a ticket from a message that names none of these. */

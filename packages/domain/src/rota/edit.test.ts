@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { onCall } from '../register/on-call.ts';
 import { rotaRow } from '../register/schema.ts';
 import { editedRota, shiftChanges } from './edit.ts';
+import { handedOver, shiftsAhead } from './hand-over.ts';
 import { shiftsOf } from './shifts.ts';
 
 const day = 86_400_000;
@@ -45,4 +46,14 @@ test('no series of edits changes the running shift or the last month, and a repe
     }),
     { numRuns: 20 },
   );
+});
+
+test('a successor takes the running shift from now on, and every later turn and override', () => {
+  const swaps = [{ person: 'b', from: '2026-12-01T00:00:00Z', to: '2026-12-02T00:00:00Z' }];
+  const old = { ...rota, swaps };
+  const after = editedRota(old, handedOver(old, 'b', 'x', now), now);
+  expect([now - 1, now, handover, Date.parse(swaps[0].from)].map((at) => onCall(after, at))).toEqual([
+    ...'bxcx',
+  ]);
+  expect(shiftsAhead(after, 'b', now)).toEqual([]);
 });

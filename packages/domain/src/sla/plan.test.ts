@@ -139,3 +139,13 @@ test('a clock does not run between two pauses that touch, even at its deadline',
   expect(dueAfter(due)).toBeNull();
   expect(dueAfter(due - 1)).toBe(due);
 });
+
+test.each([
+  ['2026-01-07T08:00:00', '2026-01-07T09:00:00'],
+  ['2026-01-07T11:00:00', '2026-01-07T12:00:00'],
+  ['2026-01-06T19:30:00', '2026-01-06T20:00:00'],
+])('a deadline at 20:00 with a pause from 19:00 until %s is at %s', (resumed, due) => {
+  const pauses = [{ from: at('2026-01-06T19:00:00'), to: at(resumed), on: 'customer', reason: '', by: '' }];
+  const target = { workingDays: 1, endOfDay: false };
+  expect(planClock(request({ startedAt: at('2026-01-05T20:00:00'), target, pauses })).dueAt).toBe(at(due));
+});

@@ -38,6 +38,13 @@ const lastInstant = (hours: BusinessHours, startedAt: number, days: number, endO
 const lastSecond = (timeZone: string, startedAt: number): number =>
   instantOn(timeZone, addDays(dateAt(timeZone, startedAt + 1_000), 1)) - 1_000;
 
+/** A deadline outside the open hours may fall into a pause that cost none of them. The time that was left then follows the pause. */
+const afterPause = (spans: Span[], planned: number): number | null => {
+  const pausedAt = spans.findLast(({ from }) => from < planned)?.to ?? planned;
+  const later = spans.filter(({ from }) => from >= planned);
+  return pausedAt < planned ? reachedAt(businessHours({ kind: '24x7' }), later, planned - pausedAt) : planned;
+};
+
 /** Open time lost to pauses is added at the end. */
 const inWorkingDays = (
   hours: BusinessHours,
@@ -53,7 +60,7 @@ const inWorkingDays = (
   const pausedSince = last === undefined ? startedAt : last.to;
   if (pausedSince !== undefined && pausedSince < planned) return { dueAt: null, targetMs };
   const lost = targetMs - counted(hours, spans, planned);
-  return { dueAt: lost > 0 ? reachedAt(hours, spans, targetMs) : planned, targetMs };
+  return { dueAt: lost > 0 ? reachedAt(hours, spans, targetMs) : afterPause(spans, planned), targetMs };
 };
 
 const dueTargetOf = (hours: BusinessHours, request: PlanRequest, spans: Span[]): DueTarget => {

@@ -10,10 +10,10 @@ const fonts = new Map([
     'symbol',
     pairs(
       `abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-*£³´¸¹»·Ö®¬¥${asTyped}`,
-      `αβχδεφγηιϕκλμνοπθρστυϖωξψζΑΒΧΔΕΦΓΗΙϑΚΛΜΝΟΠΘΡΣΤΥςΩΞΨΖ-*≤≥×÷≠≈•√→←∞${asTyped}`,
+      `αβχδεφγηιϕκλµνοπθρστυϖωξψζΑΒΧΔΕΦΓΗΙϑΚΛΜΝΟΠΘΡΣΤΥςΩΞΨΖ-*≤≥×÷≠≈•√→←∞${asTyped}`,
     ),
   ],
-  ['wingdings', pairs('üûþýx¨oqlnJKL§àß', '✓✗☑☒☒☐☐☐●■☺😐☹▪→←')],
+  ['wingdings', pairs('üûþýx¨oqlnJKL§àßØuv', '✓✗☑☒☒☐☐☐●■☺😐☹▪→←➢◆❖')],
   ['wingdings 2', pairs('POQRST£', '✓✗☒☑☒☒☐')],
   ['wingdings 3', new Map<string, string>()],
   ['webdings', pairs('ar', '✓✗')],

@@ -132,6 +132,8 @@ export const commandNames = [
   'merge',
   'absorb',
   'delivery-failed',
+  'delivery-settled',
+  'rate',
   'answer',
   'retype',
   'set-fields',
@@ -140,7 +142,13 @@ export const commandNames = [
 export type CommandName = (typeof commandNames)[number];
 
 /** Issued only by the system; they have no HTTP route. */
-const internal = ['alert-ended', 'retarget', 'absorb', 'delivery-failed'] as const satisfies CommandName[];
+const internal = [
+  'alert-ended',
+  'retarget',
+  'absorb',
+  'delivery-failed',
+  'delivery-settled',
+] as const satisfies CommandName[];
 export type PostedCommand = Exclude<CommandName, (typeof internal)[number]>;
 
 const isPosted = (name: CommandName): name is PostedCommand => !internal.some((i) => i === name);
@@ -161,6 +169,8 @@ const auxiliaryCommands: ReadonlySet<CommandName> = new Set<CommandName>([
   'merge',
   'absorb',
   'delivery-failed',
+  'delivery-settled',
+  'rate',
   'retype',
   'set-fields',
   'correct',
@@ -209,6 +219,8 @@ export const legalFrom: Record<CommandName, readonly TicketStateName[]> = {
   // The target may have closed since the other ticket was merged into it.
   'absorb': ticketStates,
   'delivery-failed': ticketStates,
+  'delivery-settled': ticketStates,
+  'rate': ['resolved', 'closed'],
   'answer': ['new', 'triaged', 'responded', 'in-progress', 'waiting'],
   'retype': ['new', 'triaged', 'responded', 'in-progress'],
   'set-fields': ticketStates,

@@ -176,6 +176,16 @@ export type PostedBody<N extends PostedCommand> = N extends
   ? Omit<CommandBodies[N], 'attachments'> & { attachments?: AttachmentRef[] }
   : CommandBodies[N];
 
+const feedback = z.strictObject({
+  note: line(2000).optional(),
+  rating: z
+    .int()
+    .min(1)
+    .max(5)
+    .optional()
+    .describe('Customer satisfaction: 1 very dissatisfied, 5 very satisfied'),
+});
+
 export const commandBodies = {
   'acknowledge': z.strictObject({}),
   'triage': z
@@ -287,14 +297,10 @@ export const commandBodies = {
       .max(20),
   }),
   'rollback': z.strictObject({ note: line(2000) }),
-  'accept': z.strictObject({
-    note: line(2000).optional(),
-    rating: z
-      .int()
-      .min(1)
-      .max(5)
-      .optional()
-      .describe('Customer satisfaction: 1 very dissatisfied, 5 very satisfied'),
+  'accept': feedback,
+  'rate': feedback.refine(({ note, rating }) => (note ?? rating) !== undefined, {
+    path: ['rating'],
+    ...rule('ticket.ratingRequired'),
   }),
   'close': z.strictObject({ changeRecord: changeRecord.optional(), note: line(2000).optional() }),
   'reopen': z.strictObject({ reason: line(1000) }),

@@ -91,6 +91,7 @@ const readers: Partial<Record<PostedCommand, Record<string, Readers>>> = {
   'verify': { note: 'internal', evidence: 'internal' },
   'rollback': { note: 'internal' },
   'accept': { note: 'customer' },
+  'rate': { note: 'customer' },
   'close': { note: 'internal', ...changeRecord },
   'reopen': { reason: 'internal' },
   'cancel': { reason: 'internal' },
@@ -172,7 +173,11 @@ export const clocksForCustomer = (clocks: readonly Clock[]): Clock[] =>
     }));
 
 /** For display only. An internal text is absent, or empty where its field is required. */
-export const recordForCustomer = ({ levelReason: _, ...record }: TicketRecord): TicketRecord => {
+export const recordForCustomer = ({
+  levelReason: _,
+  undelivered: __,
+  ...record
+}: TicketRecord): TicketRecord => {
   const { hold, estimate, fix, work } = record;
   return {
     ...record,

@@ -11,11 +11,8 @@ import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { findTicket } from '../ticket/api/index.ts';
-import { fileNamesOf } from '../ticket/queries/files.ts';
 import { isProgram, mediaTypeOf } from './actions/media-type.ts';
 import { attachmentSchema } from './api/responses.ts';
-
-export const attachmentBytes = 25 * 1024 * 1024;
 
 const query = z.strictObject({ name: z.string().trim().min(1).max(200).optional() });
 
@@ -92,7 +89,7 @@ export const routes: Routes = (app, { store }) => {
       const { record } = await findTicket(store, c.var.scope, c.req.param('no'));
       const sha256 = c.req.param('sha256');
       if (record.attachments.includes(sha256))
-        return send(c, await find(c, sha256), (await fileNamesOf(store, c.var.scope, record))[sha256]);
+        return send(c, await find(c, sha256), record.attachmentNames?.[sha256]);
       const attached = await store.tickets.attachment(c.var.scope, record.no, sha256);
       if (!attached) throw missing();
       return send(c, await find(c, sha256), attached.name);

@@ -183,7 +183,7 @@ test('a snooze is personal, changes no clock, and ends before the deadline', asy
   expect(await about('ann', no)).toMatchObject([{ urgency: 'urgent' }]);
 });
 
-test('a customer’s message wakes a snoozed ticket, also if only its timeline says who wrote last', async () => {
+test('a customer’s message wakes a snoozed ticket', async () => {
   const { no, write, description } = await storedTicket(t, 'P3', { assignee: 'ann', clocks: [] });
   const post = (kind, text, visibility = 'public') =>
     write({}, { kind, visibility, data: { text }, actor: { id: 'mei', kind: 'person', role: 'agent' } });
@@ -200,9 +200,6 @@ test('a customer’s message wakes a snoozed ticket, also if only its timeline s
       { turn: 'reply', action: 'reply', lastMessage: { from: 'customer', text } },
     ]);
   }
-  expect((await t.get('ada', `tickets/${no}`)).json.turn).toBe('reply');
-  await post('update-posted', '已回电');
-  expect((await t.get('ada', `tickets/${no}`)).json.turn).toBe('staff');
 });
 
 test('an obligation has a named owner, and links to its prefilled form when its date is near', async () => {

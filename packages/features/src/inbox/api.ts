@@ -16,6 +16,7 @@ import type { Routes } from '../api-deps.ts';
 import type { Reading } from '../hooks.ts';
 import { entrySchema } from '../lookup/model.ts';
 import { inboxItems, itemView } from './queries/items.ts';
+import { ticketLoad } from './queries/load.ts';
 import {
   firstPage,
   inboxViews,
@@ -75,6 +76,10 @@ const itemSchema = model('InboxItem', {
   snoozedUntil: instant.optional(),
 });
 
+const loadSchema = z
+  .array(z.object({ owner: z.string().optional(), open: z.number(), late: z.number() }))
+  .describe('In the view `team`: each person’s unresolved tickets, and how many of them are past a deadline');
+
 const key = z.string().min(1).max(500);
 
 const findItem = async (reading: Reading, wanted: string): Promise<ReturnType<typeof itemView>> => {
@@ -92,7 +97,12 @@ export const routes: Routes = (app, { store, now }) => {
     path: '/v1/inbox',
     summary: 'List the work that waits for the caller or the team, most urgent first',
     query,
-    response: list(itemSchema).extend({ total: z.number(), urgent: z.number(), snoozed: z.number() }),
+    response: list(itemSchema).extend({
+      total: z.number(),
+      urgent: z.number(),
+      snoozed: z.number(),
+      load: loadSchema.optional(),
+    }),
     handle: async (c, { readQuery, respond }) => {
       const { limit, ...filter } = readQuery();
       if (['team', 'open'].includes(filter.view) && !may(c.var.scope, 'inbox.team'))
@@ -106,7 +116,8 @@ export const routes: Routes = (app, { store, now }) => {
         ...itemView(item),
         lastMessage: item.work.kind === 'ticket' ? messages.get(item.work.no) : undefined,
       }));
-      return respond({ ...page, items });
+      const load = filter.view === 'team' ? await ticketLoad(readingOf(c), filter.customer) : undefined;
+      return respond({ ...page, items, load });
     },
   });
   route(app, {

@@ -2,6 +2,7 @@
  * What all personal links share: rate limits, one response to every wrong link, and the renewal of an expired one.
  * Mail scanners open links and submit forms, so only a POST with a named button changes anything.
  */
+
 import { hourMs } from '@perennial/domain/calendar/dates';
 import { textHash } from '@perennial/domain/hash/text';
 import { type Markup, messagePage, page, pageHeaders } from '@perennial/feature-kit/http/link-page';
@@ -16,9 +17,10 @@ import type { Context, MiddlewareHandler } from 'hono';
 import { html } from 'hono/html';
 import type { ContentfulStatusCode } from 'hono/utils/http-status';
 import type { IntakeDeps } from '../api-deps.ts';
+import { readLinkForm } from './form.ts';
 import type { Holder, LinkDeps } from './holder.ts';
 
-/** Intake allows large bodies on paths that end with this. */
+/** Intake leaves it to the route to limit the body of a path that ends with this. */
 const formSuffix = '/link-form';
 
 export type Visit = {
@@ -29,6 +31,8 @@ export type Visit = {
   formPath: string;
   /** Absent for a GET. */
   form: FormData | undefined;
+  /** The files were too large, so `form` has only the fields before them. */
+  isTooLarge?: boolean | undefined;
   show: (title: string, body: Markup, status?: ContentfulStatusCode) => Response | Promise<Response>;
 };
 
@@ -39,13 +43,6 @@ type PersonalLink<H extends Holder> = {
   /** Undefined is answered like a wrong link. */
   handle: (visit: Visit, holder: H) => Promise<Response | undefined>;
 };
-
-/** A body that is no form has pressed no button. */
-const formOf = (c: Context): Promise<FormData> =>
-  c.req.formData().catch((e: unknown) => {
-    if (e instanceof TypeError) return new FormData();
-    throw e;
-  });
 
 const renew = async ({ deps, form, formPath, show }: Visit, holder: Holder, url: string) => {
   const { no, address, locale, scope } = holder;
@@ -97,11 +94,11 @@ export const addPersonalLink = <H extends Holder>(
   const handle = async (c: Context<AppEnv>): Promise<Response> => {
     const holder = deps && (await link.holderOf(deps, c));
     if (!deps || !holder) return invalidPage(c);
-    const form = c.req.method === 'POST' ? await formOf(c) : undefined;
+    const { form, isTooLarge } = c.req.method === 'POST' ? await readLinkForm(c.req.raw) : {};
     const path = form ? c.req.path.slice(0, -formSuffix.length) : c.req.path;
     const show: Visit['show'] = (title, body, status = 200) =>
       c.html(page(holder.locale, title, body, holder.vendorName), status, pageHeaders);
-    const visit = { c, deps, path, formPath: path + formSuffix, form, show };
+    const visit = { c, deps, path, formPath: path + formSuffix, form, isTooLarge, show };
     if (holder.isExpired) return renew(visit, holder, link.newUrl(deps, holder));
     return (await link.handle(visit, holder)) ?? invalidPage(c);
   };
@@ -109,6 +106,11 @@ export const addPersonalLink = <H extends Holder>(
   const limit = limitAddresses({ points: 120, seconds: 60 });
   declareRoute(app, 'get', link.path, permission);
   app.get(link.path, limitPage, limit, limitTokens({ points: 40, seconds: 60 }), handle);
+  // After a refused form, this is the address that the browser shows.
+  declareRoute(app, 'get', link.path + formSuffix, permission);
+  app.get(link.path + formSuffix, limitPage, limit, (c) =>
+    c.redirect(c.req.path.slice(0, -formSuffix.length), 303),
+  );
   declareRoute(app, 'post', link.path + formSuffix, permission);
   app.post(link.path + formSuffix, limitPage, limit, limitTokens({ points: 20, seconds: 600 }), handle);
 };

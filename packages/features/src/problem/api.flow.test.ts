@@ -41,6 +41,18 @@ const resolved = async (tickets, what) => {
   return no;
 };
 
+test('the proposal of a false alarm goes when its ticket is lowered', async () => {
+  const no = await ticket({ impact: 'site', urgency: 'critical' }, 'usage');
+  await sweep();
+  const [proposal] = (await t.say('ann', 'GET', `/v1/tickets/${no}/problems`)).json.items;
+  const { record } = await t.store.tickets.get(t.scope, no);
+  const lowered = { ...record, level: 'P3', guesses: { outage: 'correctedByStaff' }, rev: record.rev + 1 };
+  const flush = { workflowId: `ticket/north/${no}`, runId: 'test', events: [], archive: false };
+  await t.store.tickets.flush({ ...flush, record: lowered });
+  await sweep();
+  expect((await get('ann', proposal.no)).json.state).toBe('dismissed');
+});
+
 test('a P1 proposes one problem, which its customer sees once it is taken up', async () => {
   const p1 = await ticket({ impact: 'site', urgency: 'critical' }, 'configuration');
   await sweep();

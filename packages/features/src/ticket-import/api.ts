@@ -18,7 +18,6 @@ import { fieldErrorSchema, route } from '@perennial/service-kit/route';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
-import { fileNamesOf } from '../ticket/queries/files.ts';
 import { importSheet } from './actions/import-sheet.ts';
 import { importTickets } from './actions/import-tickets.ts';
 import { withdrawImport } from './actions/withdraw.ts';
@@ -157,7 +156,7 @@ export const routes: Routes = (app, deps) => {
       const { items, ...more } = await store.ticketImports.exportPage(scope, readQuery());
       await store.exports.note(scope, { what: 'tickets', format: 'json', rows: items.length });
       const tickets = items.map(async ({ record, ...exported }) => {
-        const attachmentNames = await fileNamesOf(store, scope, record);
+        const attachmentNames = record.attachmentNames ?? {};
         return exchangeTicketOf({ ...exported, record: { ...record, attachmentNames } });
       });
       return respond({ items: await Promise.all(tickets), ...more });

@@ -5,6 +5,7 @@ import { bulkRoutes } from './api/bulk.ts';
 import { clocksRoute } from './api/clocks.ts';
 import { commandRoutes } from './api/command.ts';
 import { contextRoutes } from './api/context.ts';
+import { deliveryRoutes } from './api/deliveries.ts';
 import { explainRoute } from './api/explain.ts';
 import { exportTableRoute } from './api/export-table.ts';
 import { listRoute } from './api/list.ts';
@@ -19,6 +20,7 @@ export const routes: Routes[] = [
   listRoute,
   showRoute,
   timelineRoute,
+  deliveryRoutes,
   ticketLinkRoutes,
   clocksRoute,
   explainRoute,

@@ -58,6 +58,10 @@ const indexes: Record<keyof Rows, Index[]> = {
   storeInfo: [],
   counters: [],
   tickets: [
+    [
+      { tenant: 1, 'record.undelivered.since': 1 },
+      { partialFilterExpression: { 'record.undelivered.since': { $exists: true } } },
+    ],
     appliedFixes,
     refiled,
     [{ tenant: 1, state: 1, number: -1 }],
@@ -102,6 +106,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   deliveries: [
     [{ state: 1, dueAt: 1 }],
     [fairQueue],
+    [{ event: 1, dueAt: 1, _id: 1 }, { partialFilterExpression: { state: 'queued' } }],
     [{ tenant: 1, ticket: 1 }],
     [{ tenant: 1, state: 1 }],
     [{ tenant: 1, createdAt: -1 }],

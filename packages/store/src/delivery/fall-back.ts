@@ -1,12 +1,14 @@
 import { toField, withoutCode } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
 import type { DeliveryRepository } from './port.ts';
+import { reportOutcome } from './report-outcome.ts';
 import { storedError } from './stored-error.ts';
 
 export const fallBack =
-  ({ rows, transact }: StoreContext): DeliveryRepository['fallBack'] =>
+  (context: StoreContext): DeliveryRepository['fallBack'] =>
   (id, { channel, at, error: fullError }) =>
-    transact(async (session) => {
+    context.transact(async (session) => {
+      const { rows } = context;
       const row = await rows.deliveries.findOne({ _id: id, channel }, { session });
       if (!row) return undefined;
       const error = storedError(fullError);
@@ -27,5 +29,6 @@ export const fallBack =
             failingSince: failingSince ?? at,
           };
       await rows.deliveries.replaceOne({ _id: id }, changed, { session });
+      if (!next) await reportOutcome(context, session, changed);
       return changed.state;
     });

@@ -85,6 +85,7 @@ export type Delivery = Traced & {
   /** `unreachable`: the notification had no recipient with an address. Only the inbox lists such a row. */
   state: DeliveryState | 'unreachable';
   attempts: number;
+  isReplayed?: true;
   lastError?: string;
   lastErrorCode?: string;
   lastErrorParams?: Text['messageParams'];
@@ -125,7 +126,11 @@ export interface DeliveryRepository {
   queue(deliveries: readonly Delivery[]): Promise<number>;
   /** Whether this notification was queued for the recipient, on any channel. */
   isQueued(notification: string, recipient: string): Promise<boolean>;
+  /** Pages and codes come first, and on top of `limit`. */
   lease(now: number, leaseMs: number, limit: number): Promise<Delivery[]>;
+  /** When an earlier message of the same ticket to the same address is due, if one is still queued. */
+  earlierDueAt(delivery: Delivery): Promise<number | undefined>;
+  postpone(id: string, dueAt: number): Promise<void>;
   sent(id: string, now: number): Promise<void>;
   failed(id: string, failure: DeliveryFailure): Promise<void>;
   /**

@@ -28,7 +28,7 @@ export const replays = ({
       };
       const found = await rows.deliveries.find(parked, { session }).sort({ _id: 1 }).limit(batch).toArray();
       const at = now();
-      const fresh = { state: 'queued', dueAt: at, attempts: 0 } as const;
+      const fresh = { state: 'queued', dueAt: at, attempts: 0, isReplayed: true } as const;
       const queued = ({ failingSince: _, ...row }: Row): Row => ({ ...row, ...fresh });
       await rows.deliveries.updateMany(
         { _id: { $in: found.map(({ _id }) => _id) } },

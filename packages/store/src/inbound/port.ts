@@ -13,10 +13,11 @@ export type InboundResult = Pick<InboundMessage, 'sender' | 'ticket' | 'triage' 
   outcome: InboundOutcome;
 };
 
-export type MailHead = Pick<InboundMessage, 'externalId' | 'subject' | 'from' | 'sender'>;
+export type MailHead = Pick<InboundMessage, 'externalId' | 'subject' | 'from' | 'sender' | 'cc' | 'triage'>;
 
 export type InboundFilter = {
   outcome?: InboundOutcome | undefined;
+  ticket?: string | undefined;
   channel?: InboundChannel | undefined;
   limit: number;
   cursor?: string | undefined;

@@ -162,11 +162,9 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
       }),
     async bounced(tenant, _id, error) {
       const { $set, $unset } = textUpdate('lastError', { message: error });
-      const row = await rows.deliveries.findOneAndUpdate(
-        { _id, tenant },
-        { $set: { state: 'parked', ...$set }, $unset },
-        { returnDocument: 'after' },
-      );
+      const filter = { _id, tenant, state: { $ne: 'parked' as const } };
+      await rows.deliveries.updateOne(filter, { $set: { state: 'parked', ...$set }, $unset });
+      const row = await rows.deliveries.findOne({ _id, tenant });
       return row ? deliveryOf(row) : undefined;
     },
   };

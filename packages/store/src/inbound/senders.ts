@@ -1,6 +1,8 @@
 /** Finds who has an address: in the registers, and among the addresses that agents have linked. */
+
 import { addressKey, listsPhone } from '@perennial/domain/inbound/address';
-import type { InboundChannel, Sender } from '@perennial/domain/inbound/rules';
+import { mailDomainOf } from '@perennial/domain/inbound/mail-domain';
+import type { Claim, InboundChannel, Sender } from '@perennial/domain/inbound/rules';
 import type { Customer, Person, Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
@@ -20,6 +22,8 @@ export type Known = {
 
 export interface SenderRepository {
   find(tenant: string, channel: InboundChannel, address: string): Promise<Known>;
+  /** A newcomer at each customer that lists the address's domain. They read only their own tickets. */
+  byDomain(tenant: string, from: Claim): Promise<Sender[]>;
   /** Later messages from the address are taken as this sender's. */
   link(scope: Scope, channel: InboundChannel, address: string, sender: Sender): Promise<void>;
   links(scope: Scope): Promise<SenderLink[]>;
@@ -130,7 +134,7 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
   return {
     async find(tenant, channel, address) {
       const key = addressKey(channel, address);
-      if (key === '' || channel === 'chatbot' || channel === 'self-diagnosis')
+      if (key === '' || channel === 'chatbot' || channel === 'self-diagnosis' || channel === 'portal')
         return { senders: [], isStaff: false };
       const known = await listedSenders(rows, tenant, channel, key);
       if (known.senders.length > 0) return known;
@@ -138,6 +142,15 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
       if (senders.length > 0) return { senders, isStaff: known.isStaff, staff: known.staff };
       if (known.isStaff || channel !== 'phone') return known;
       return listedSenders(rows, tenant, channel, key, (entry) => listsPhone(entry, address));
+    },
+    async byDomain(tenant, { address, name = address }) {
+      const email = addressKey('email', address);
+      const filter = { tenant, register: 'customers', 'row.mailDomains': mailDomainOf(email) };
+      const customers = await rows.registers.find(filter).toArray();
+      // Somebody who was deactivated is no newcomer.
+      const former = { tenant, register: 'people', 'row.contacts.email': patternOf('email', email) };
+      if (customers.length === 0 || (await rows.registers.findOne(former))) return [];
+      return customers.map(({ id }) => ({ customer: id, name, email, sites: [] }));
     },
     link: (scope, channel, address, sender) =>
       transact(async (session) => {

@@ -37,7 +37,7 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
   };
   return {
     get: async (scope, id) => (await rows.inbound.findOne(byId(scope, id)))?.message,
-    async list({ tenant, customer }, { outcome, channel, limit, cursor }) {
+    async list({ tenant, customer }, { outcome, channel, ticket, limit, cursor }) {
       if (customer !== undefined) return { items: [] };
       const [order, beyond] = outcome === 'triage' ? ([1, '$gt'] as const) : ([-1, '$lt'] as const);
       const after = pairCursor(cursor);
@@ -46,6 +46,7 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
           tenant,
           ...(outcome === 'triage' ? { state: outcome } : outcome && { 'message.outcome': outcome }),
           ...(channel && { 'message.channel': channel }),
+          ...(ticket && { 'message.ticket': ticket }),
           ...(after && {
             $or: [
               { 'message.receivedAt': { [beyond]: after[0] } },

@@ -1,3 +1,4 @@
+import { readYaml as parse, yamlOf as stringify } from '@perennial/domain/input/yaml/edit';
 import { registers } from '@perennial/domain/register/schema';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
@@ -62,4 +63,19 @@ test('an older ticket rule keeps its way of matching', async () => {
     { subject: 'ticket', wholeWords: false },
     { subject: 'event', wholeWords: true },
   ]);
+});
+
+test.each([
+  [true, 'migrate'],
+  [false, '# Migrates all of $PERENNIAL_DATABASES itself.\nmigrate'],
+])('a product with eachDatabase: %s keeps its behaviour without that setting', async (eachDatabase, run) => {
+  const tenant = `each-${eachDatabase}`;
+  const file = { product: 'erp', commands: { migrate: { run: 'migrate', eachDatabase } } };
+  const text = `# Ours\n${stringify(file)}`;
+  const product = { id: 'erp', rev: 1, hash: 'old', text, file };
+  await db.collection('products').insertOne({ _id: `${tenant}/erp`, tenant, product });
+  await migrate();
+  const { product: after } = await db.collection('products').findOne({ tenant });
+  const expected = { product: 'erp', commands: { migrate: { run } } };
+  expect([after.file, parse(after.text), after.text.split('\n')[0]]).toEqual([expected, expected, '# Ours']);
 });

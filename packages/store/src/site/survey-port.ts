@@ -1,7 +1,7 @@
 import type { Neighbour } from '@perennial/domain/site-survey/databases';
 import type { SiteSurvey } from '@perennial/domain/site-survey/model';
 
-export type SiteSurveyRow = Omit<SiteSurvey, 'items' | 'unknown' | 'cover'> & { _id: string; gzip: Buffer };
+export type SiteSurveyRow = Omit<SiteSurvey, 'items' | 'unknown'> & { _id: string; gzip: Buffer };
 
 export interface SiteSurveyRepository {
   put(survey: SiteSurvey): Promise<void>;

@@ -14,7 +14,7 @@ const surveyIn = ({ gzip }: SiteSurveyRow): SiteSurvey => unpackJson(gzip);
 
 export const siteSurveyRepository = ({ rows: { siteSurveys } }: StoreContext): SiteSurveyRepository => ({
   async put(survey) {
-    const { items: _, unknown: __, cover: ___, ...searchable } = survey;
+    const { items: _, unknown: __, ...searchable } = survey;
     const row = { ...searchable, gzip: packJson(survey) };
     await siteSurveys.replaceOne({ _id: `${survey.tenant}/${survey.site}` }, row, {
       upsert: true,
@@ -29,7 +29,10 @@ export const siteSurveyRepository = ({ rows: { siteSurveys } }: StoreContext): S
   async neighbours({ tenant, site, home }) {
     if (!home) return [];
     const filter = { tenant, 'home.server': home.server, 'site': { $ne: site } };
-    return siteSurveys.find(filter).project<Neighbour>({ site: 1, home: 1, claims: 1 }).toArray();
+    return siteSurveys
+      .find(filter)
+      .project<Neighbour>({ site: 1, home: 1, claims: 1, staging: 1, cover: 1, release: 1 })
+      .toArray();
   },
   async peers({ tenant, site, customer, release }) {
     if (!release) return [];

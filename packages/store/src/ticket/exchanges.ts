@@ -7,7 +7,7 @@ import { cachedById } from '../core/lru-cache.ts';
 export type Exchange = { lastWriter: Writer; lastSeq?: number; lastCustomerSeq?: number };
 
 /** Returns the exchanges by ticket number. */
-export type ReadExchanges = (
+type ReadExchanges = (
   tenant: string,
   tickets: readonly { no: string; seq: number }[],
 ) => Promise<Map<string, Exchange>>;

@@ -1,5 +1,6 @@
 import { fieldPattern } from '@perennial/domain/request-type/match';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import { type PlaceField, unknownPlace } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, nobody, openStates } from '@perennial/domain/ticket/rules';
@@ -50,6 +51,7 @@ const filterOf = (f: TicketFilter, opened: Opened | undefined): mongo.Filter<Tic
     ...placeFilter('site', site),
     ...placeFilter('module', module),
     ...(assignee === nobody && { assignee: { $exists: false }, $and: [{ state: { $in: openStates } }] }),
+    ...(f.requester && { 'record.requester.email': new RegExp(`^${escapeRegExp(f.requester)}$`, 'i') }),
     ...(f.state && { state: { $in: f.state } }),
     ...(f.level && { level: { $in: f.level } }),
     ...(opened && { openedAt: { $gte: opened.from, $lt: opened.to } }),
@@ -94,7 +96,8 @@ const queryOf = async (
     opened: scope.period,
     filter: { ...filterOf(wanted, scope.period), ...readable, tenant },
     hidden,
-    tests: given.requestType || given.field || scope.siteContact ? undefined : testsOf(wanted),
+    tests:
+      given.requestType || given.requester || given.field || scope.siteContact ? undefined : testsOf(wanted),
   };
 };
 

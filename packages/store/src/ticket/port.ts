@@ -13,7 +13,6 @@ import type { Delivery } from '../delivery/port.ts';
 import type { EntitlementRefusal, TicketEntitlement } from '../entitlement/port.ts';
 import type { HistoryQuery } from '../site/history.ts';
 import type { GuessCount } from './count-guesses.ts';
-import type { ReadExchanges } from './exchanges.ts';
 
 export type TicketFilter = {
   state?: readonly TicketStateName[];
@@ -24,6 +23,8 @@ export type TicketFilter = {
   module?: string;
   assignee?: string;
   tag?: string;
+  /** The requester's email address. */
+  requester?: string;
   requestType?: string;
   field?: FieldFilter;
   majorIncident?: string;
@@ -91,6 +92,8 @@ export interface TicketRepository {
    * @throws DomainError `idempotency.conflict` if it is bound to another body.
    */
   claimKey(scope: Scope, key: string, bodyHash: string, no: string): Promise<void>;
+  /** Notes that `no` is being merged into `into`. Returns false if the merges under way lead from there back to it. */
+  claimMerge(scope: Scope, no: string, into: string): Promise<boolean>;
   /** Releases the key of a refused command, unless it has since been bound to another body. */
   releaseKey(scope: Scope, key: string, bodyHash: string): Promise<void>;
   /**
@@ -113,7 +116,7 @@ export interface TicketRepository {
   timeline(scope: Scope, no: string, page: { limit: number; cursor?: string }): Promise<Page<TicketEvent>>;
   /** The numbers of the tickets that were refiled, merged into a refiled one, or withdrawn with their import. */
   staffOnly(tenant: string): Promise<Set<string>>;
-  exchanges: ReadExchanges;
+
   /** The events of these kinds, by ticket number. */
   eventsOf(
     scope: Scope,

@@ -13,8 +13,8 @@ import { erasedFromFlush } from '../erasure/open-tickets.ts';
 import type { TicketRepository } from '../ports.ts';
 import { readSiteHistory } from '../site/history.ts';
 import { claimKey, releaseKey } from './claim-key.ts';
+import { claimMerge } from './claim-merge.ts';
 import { countGuesses } from './count-guesses.ts';
-import { exchangeReader } from './exchanges.ts';
 import { flushTicket } from './flush.ts';
 import { listTickets } from './list.ts';
 import { numberAllocator } from './number.ts';
@@ -71,6 +71,7 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
         _id: { $lt: ticketKey(tenant, no) },
       }),
     claimKey: claimKey(store),
+    claimMerge: claimMerge(store),
     releaseKey: releaseKey(store),
     flush: async (given) => flush(await withoutErased(given)),
     get: find,
@@ -88,7 +89,6 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
         cursorKey: (r) => r.seq,
       });
     },
-    exchanges: exchangeReader(rows),
 
     async eventsOf(scope, numbers, kinds) {
       const found = await rows.events

@@ -16,6 +16,7 @@ const above: Record<string, Layer> = {
   ...Object.fromEntries(shared.map((name) => [name, { packages: ['domain'] }])),
   'report-layout': { packages: ['domain', 'compose'] },
   'tabular': { packages: ['domain'] },
+  'channels': { packages: ['domain', 'tabular'] },
   'connectors': { packages: ['domain', 'tabular'] },
   'cli-kit': { packages: ['domain', 'client'], types: ['reporting'] },
   'feature-kit': { packages: ['domain', ...shared, 'report-layout', 'tabular'] },

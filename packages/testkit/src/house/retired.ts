@@ -27,7 +27,7 @@ const retiredWays: RetiredWay[] = [
       /^packages\/store\/src\/ticket\/(readers|flush|open|recover-opening|restamp)\.ts$/,
       // These work for the system or for staff.
       /^packages\/store\/src\/(alert|archive-index|concession|contract|erasure|opening|oversight|recalculation|ticket-import|watchdog)\//,
-      /^packages\/store\/src\/(delivery\/hold|run\/open-tickets|search\/(indexer|vocabulary)|ticket\/(count-guesses|same-outage))\.ts$/,
+      /^packages\/store\/src\/(delivery\/hold|run\/open-tickets|search\/(indexer|vocabulary)|ticket\/(complete-records|count-guesses|same-outage))\.ts$/,
       /^packages\/features\/src\/retention\//,
       // These read the tickets that their callers have chosen.
       /^packages\/store\/src\/(quarterly-report\/(facts|work-done)|search\/documents)\.ts$/,

@@ -24,6 +24,15 @@ import { fallBackAfterMs, maxBackOffMs, retryPauseMs, retryPeriodMs } from './ba
 import { type DisableStore, disableWebhook } from './disable-webhook.ts';
 import { type ErasedStore, reportUnsent, withErasuresInWords } from './erased.ts';
 import type { MailRate } from './mail-rate.ts';
+import {
+  maxPauseMs,
+  noteDeferral,
+  noteSent,
+  type Pause,
+  type Pauses,
+  pauseDestination,
+  pauseOf,
+} from './pauses.ts';
 
 export type DispatchDeps = ExpandDeps &
   OwnerLinkDeps & {
@@ -74,17 +83,6 @@ export const expandOnce = async (deps: DispatchDeps): Promise<number> => {
   return rows.length;
 };
 
-/** Destinations that need a pause, with its end and cause. Per process: each one learns of it from its own failure. */
-export type Pauses = Map<string, Pause>;
-type Pause = { until: number; error: Text };
-
-/** The longest pause of a whole destination, unless its Retry-After asks for more. */
-const maxPauseMs = 60_000;
-
-/** All vendors share the mail server. Every other provider account is one vendor's. */
-const destinationOf = ({ channel, tenant, address }: Delivery): string =>
-  channel === 'email' ? channel : `${channel}/${tenant}/${isPersonalChannel(channel) ? '' : address}`;
-
 const isOverdue = ({ failingSince, fallbacks }: Delivery, at: number): boolean =>
   failingSince !== undefined && at - failingSince >= (fallbacks?.length ? fallBackAfterMs : retryPeriodMs);
 
@@ -112,33 +110,40 @@ const recordFailure = async (
   const park = !retryable || isOverdue(delivery, at);
   logger[park ? 'error' : 'warn']({ delivery: delivery.id, error: error.message, park }, 'delivery failed');
   if (destination === 'gone') await disableWebhook(store, delivery, at);
-  // Parallel deliveries fail together, and a later failure must not shorten the pause.
-  const pausedUntil = pauses.get(destinationOf(delivery))?.until ?? 0;
-  if (destination === 'busy')
-    pauses.set(destinationOf(delivery), {
-      until: Math.max(pausedUntil, at + retryAfterMs, at + Math.min(backOff, maxPauseMs)),
-      error,
-    });
+  const pause = { until: at + Math.max(retryAfterMs, Math.min(backOff, maxPauseMs)), error };
+  if (destination === 'busy') pauseDestination(pauses, delivery, pause);
+  else if (retryable && delivery.channel === 'email') noteDeferral(pauses, delivery, pause, at);
   const retryAt = at + Math.max(retryAfterMs, backOff);
   await settle(deps, delivery, { error, at, retryAt, park, attempted: true });
 };
 
 const pauseFor = ({ mailRate, now }: DispatchDeps, pauses: Pauses, delivery: Delivery): Pause | undefined => {
-  const pause = pauses.get(destinationOf(delivery));
-  if (pause && now() < pause.until) return pause;
+  const pause = pauseOf(pauses, delivery, now());
+  if (pause) return pause;
   const waitMs = mailRate?.(delivery, now()) ?? 0;
   return waitMs > 0 ? { until: now() + waitMs, error: msg('sender.mailRate') } : undefined;
 };
 
+/** A code or link that no longer works would only mislead. */
+const hasExpired = ({ letter, createdAt }: Delivery, now: number): boolean => {
+  if (letter && 'minutes' in letter) return createdAt + letter.minutes * 60_000 <= now;
+  return letter !== undefined && 'expiresAt' in letter && letter.expiresAt <= now;
+};
+
+/** The earlier message may be on its way in another process, so its due time is only a lease's end. */
+const orderPollMs = 2_000;
+
 const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, span: Span): Promise<void> => {
   const { store, channels, now, onOutcome } = deps;
   const { id, address, tenant, ticket, letter, locale } = delivery;
+  const giveUp = (error: Text): Promise<void> =>
+    settle(deps, delivery, { error, at: now(), retryAt: now(), park: true, attempted: false });
+  if (hasExpired(delivery, now())) return giveUp(msg('sender.expired'));
   // Before the first await, so that the mail rate's slots go to the deliveries in their order.
   const pause = pauseFor(deps, pauses, delivery);
   if (isPersonalChannel(delivery.channel) && (await store.erasures.isErasedAddress(tenant, address))) {
     await reportUnsent(deps, delivery);
-    const [at, error] = [now(), msg('sender.erased')];
-    return settle(deps, delivery, { error, at, retryAt: at, park: true, attempted: false });
+    return giveUp(msg('sender.erased'));
   }
   if (pause) {
     span.fail('paused');
@@ -151,10 +156,7 @@ const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, s
       attempted: false,
     });
   }
-  if (!(await mayReceive(store, delivery))) {
-    const [at, error] = [now(), msg('sender.noAccess')];
-    return settle(deps, delivery, { error, at, retryAt: at, park: true, attempted: false });
-  }
+  if (!(await mayReceive(store, delivery))) return giveUp(msg('sender.noAccess'));
   const { path, ...payload }: Delivery['payload'] = letter
     ? letterText(locale, letter)
     : withErasuresInWords(delivery);
@@ -171,6 +173,7 @@ const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, s
       notice: { event: delivery.event, audience: delivery.audience },
       locale,
       to: address,
+      writtenAt: delivery.createdAt,
       thread: `${tenant}/${ticket}`,
       ...payload,
       ...(await withApprovalLink(deps, delivery, payload)),
@@ -179,6 +182,7 @@ const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, s
     span.fail(e);
     return recordFailure(deps, pauses, delivery, e);
   }
+  noteSent(pauses, delivery);
   await store.deliveries.sent(id, now());
   onOutcome?.(delivery, 'sent');
 };
@@ -195,15 +199,31 @@ const sendInSpan = (deps: DispatchDeps, pauses: Pauses, delivery: Delivery): Pro
   );
 };
 
-/** Sends what is due; answers how many deliveries were taken. */
+const isOrdered = ({ id, channel }: Delivery): boolean =>
+  id.startsWith('ticket/') && isPersonalChannel(channel);
+
+const conversationOf = (one: Delivery): string =>
+  isOrdered(one) ? [one.tenant, one.ticket, one.channel, one.address].join('/') : one.id;
+
+/** One reader gets one ticket's messages in the order of their writing. */
+const sendInOrder = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery): Promise<void> => {
+  const { store, now } = deps;
+  const mayWait = isOrdered(delivery) && delivery.seq > 1 && !pauseOf(pauses, delivery, now());
+  const dueAt = mayWait ? await store.deliveries.earlierDueAt(delivery) : undefined;
+  if (dueAt === undefined) return sendInSpan(deps, pauses, delivery);
+  return store.deliveries.postpone(delivery.id, Math.min(Math.max(dueAt, now() + 100), now() + orderPollMs));
+};
+
+/** Sends what is due, and returns how many deliveries were taken. */
 export const sendOnce = async (deps: DispatchDeps, pauses: Pauses = new Map()): Promise<number> => {
   const due = await deps.store.deliveries.lease(deps.now(), leaseMs, 64);
-  const waiting = [...due];
+  const waiting = [...Map.groupBy(due, conversationOf).values()];
   const lane = async (): Promise<void> => {
-    for (let next = waiting.shift(); next; next = waiting.shift()) {
-      await sendInSpan(deps, pauses, next);
-      deps.onProgress?.('deliveries');
-    }
+    for (let next = waiting.shift(); next; next = waiting.shift())
+      for (const delivery of next.sort((a, b) => a.seq - b.seq)) {
+        await sendInOrder(deps, pauses, delivery);
+        deps.onProgress?.('deliveries');
+      }
   };
   await Promise.all(Array.from({ length: Math.min(lanes, due.length) }, lane));
   deps.onProgress?.('deliveries');

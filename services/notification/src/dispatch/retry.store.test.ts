@@ -17,8 +17,9 @@ import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { createNotification } from '../app.ts';
 import { webhookTarget } from '../webhook-target.ts';
-import { type DispatchDeps, type Pauses, sendOnce } from './dispatch.ts';
+import { type DispatchDeps, sendOnce } from './dispatch.ts';
 import { mailRate } from './mail-rate.ts';
+import type { Pauses } from './pauses.ts';
 
 const minute = 60_000;
 const hour = 60 * minute;
@@ -115,7 +116,7 @@ test('mail beyond the configured rate waits, but a page does not', async () => {
   for (const name of 'abc') await queue(name);
   await queue('page', { event: 'page' });
   await sendAfter(0, limit);
-  expect(await states()).toEqual({ a: 'sent', b: 'sent', c: 'queued', page: 'sent' });
+  expect(await states()).toEqual({ a: 'sent', b: 'queued', c: 'queued', page: 'sent' });
   await sendAfter(minute, limit);
   expect(await states()).toMatchObject({ c: 'sent' });
 });
@@ -308,4 +309,67 @@ test('a delivery keeps the code of its last error only', async () => {
   expect(await failWith(limited)).toMatchObject(toField('lastError', limited));
   const fields = Object.keys(await failWith('550'));
   expect(fields.filter((name) => name.startsWith('lastError'))).toEqual(['lastError']);
+});
+
+const takenSince = async (count) => (await smtp.taken()).slice(count);
+
+test('a server that defers everything is offered little, and then gets each reader’s mails in order', async () => {
+  const [taken, begun, writtenAt] = [(await smtp.taken()).length, smtp.begun(), now];
+  smtp.answer('busy');
+  const write = async (seq) => {
+    for (let n = 0; n < 20; n++)
+      await queue(`${n}.${seq}`, {
+        id: `ticket/${scope.tenant}/T-${n}/${seq}`,
+        ticket: `T-${n}`,
+        seq,
+        address: `clerk${n}@acme.example`,
+      });
+  };
+  await write(9);
+  for (let second = 0; second < 30; second++) {
+    if (second === 20) await write(10);
+    await sendAfter(1_000);
+  }
+  expect(smtp.begun() - begun).toBeLessThan(60);
+  smtp.answer('take');
+  for (let turn = 0; turn < 30; turn++) await sendAfter(3_000);
+  const mails = await takenSince(taken);
+  for (let n = 0; n < 20; n++)
+    expect(mails.map(({ subject }) => subject).filter((one) => one.startsWith(`${n}.`))).toEqual([
+      `${n}.9`,
+      `${n}.10`,
+    ]);
+  const date = mails
+    .find(({ subject }) => subject === '0.9')
+    .headers.find(({ name }) => name === 'date').value;
+  expect(Date.parse(date)).toBe(Math.floor(writtenAt / 1_000) * 1_000);
+});
+
+test('a mailbox that defers all its mails holds up no other', async () => {
+  smtp.replies.set('full@acme.example', 452);
+  for (let n = 0; n < 12; n++) await queue(`full${n}`, { address: 'full@acme.example' });
+  await sendAfter(0);
+  await queue('other');
+  await sendAfter(0);
+  expect((await states()).other).toBe('sent');
+  smtp.replies.clear();
+  await sendAfter(3 * minute);
+});
+
+test('a code takes the first free slot of the mail rate, and an expired one is not sent', async () => {
+  const limited = { mailRate: mailRate(3) };
+  const code = {
+    event: 'signInCode',
+    letter: { kind: 'signInCode', name: 'Li', code: '123456', minutes: 5 },
+  };
+  for (let n = 0; n < 100; n++) await queue(`notice${n}`);
+  await sendAfter(0, limited);
+  await sendAfter(1_000, limited);
+  await queue('zz-code', code);
+  await queue('zz-old', { ...code, createdAt: now - 5 * minute });
+  await sendAfter(1_000, limited);
+  await sendAfter(minute, limited);
+  const after = await states();
+  expect([after['zz-code'], after['zz-old']]).toEqual(['sent', 'parked']);
+  expect(Object.values(after).filter((state) => state === 'sent')).toHaveLength(6);
 });

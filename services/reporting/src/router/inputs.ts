@@ -25,6 +25,7 @@ const narrowing = {
   module: placeFilter.optional(),
   assignee: assigneeFilter.optional(),
   tag: tag.optional(),
+  requester: z.email().max(254).optional(),
   requestType: requestTypeNumber.optional(),
   field: fieldFilter.optional(),
   majorIncident: z.string().min(1).max(40).optional(),

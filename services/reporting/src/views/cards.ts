@@ -2,7 +2,6 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { recordForCustomer } from '@perennial/domain/ticket/text-readers';
 import type { Store } from '@perennial/features/store';
-import { lastWritersOf } from '@perennial/store/ticket/last-writers';
 import { type TicketCard, ticketCard } from './ticket-card.ts';
 
 const forCustomer = ({ tags: _, majorIncident: __, ...record }: TicketRecord): TicketRecord =>
@@ -10,7 +9,7 @@ const forCustomer = ({ tags: _, majorIncident: __, ...record }: TicketRecord): T
 
 /** Tickets as this reader may see them now: a customer sees what it was promised, not what the vendor agreed inside. */
 export const cardsOf = async (
-  { calendars, tickets }: Pick<Store, 'calendars' | 'tickets'>,
+  { calendars }: Pick<Store, 'calendars'>,
   { tenant, customer }: Scope,
   records: TicketRecord[],
   now: number,
@@ -20,8 +19,7 @@ export const cardsOf = async (
     tenant,
     clocks.map((clock) => clock.hours),
   );
-  const lastWriterOf = await lastWritersOf(tickets, tenant, records);
   return records.map((record) =>
-    ticketCard(customer === undefined ? record : forCustomer(record), now, lookup, lastWriterOf(record)),
+    ticketCard(customer === undefined ? record : forCustomer(record), now, lookup),
   );
 };

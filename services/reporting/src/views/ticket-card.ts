@@ -19,6 +19,7 @@ export type TicketCard = {
   turn: TicketTurn;
   level: Level;
   title: string;
+  requester: string;
   customer: string;
   site: string;
   module: string;
@@ -59,21 +60,17 @@ const pendingOf = ({
   since: iso(since),
 });
 
-export const ticketCard = (
-  record: TicketRecord,
-  now: number,
-  calendars?: CalendarLookup,
-  lastWriter = record.lastWriter,
-): TicketCard => {
+export const ticketCard = (record: TicketRecord, now: number, calendars?: CalendarLookup): TicketCard => {
   const clocks = record.clocks.map((clock) => clockChip(clock, now, calendars));
   const urgent = urgentOf(clocks, now);
   return {
     no: record.no,
     type: record.type,
     state: record.state,
-    turn: turnOf(record, lastWriter),
+    turn: turnOf(record),
     level: record.level,
     title: record.title,
+    requester: record.requester.name,
     customer: record.customer,
     site: record.site,
     module: record.module,

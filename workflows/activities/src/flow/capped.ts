@@ -13,7 +13,7 @@ import {
 
 /** Maximum findings returned to a workflow. */
 const maxFindings = 50;
-const maxEvidenceLength = 300;
+export const maxEvidenceLength = 300;
 
 export const clip = (text: string): string =>
   text.length <= maxEvidenceLength ? text : `${text.slice(0, maxEvidenceLength - 1).toWellFormed()}…`;

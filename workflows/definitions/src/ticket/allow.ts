@@ -211,6 +211,10 @@ const validateCommand = (state: TicketState, command: AnyEnvelope): Refusal | un
       return record.milestones.acceptedAt === undefined
         ? undefined
         : illegal(state, msg('ticket.alreadyAccepted'));
+    case 'rate':
+      return record.state === 'closed' || record.milestones.acceptedAt !== undefined
+        ? undefined
+        : illegal(state, msg('ticket.notAllowedNow', { command: 'rate', ticketState: record.state }));
     case 'mark-read':
       return record.unreadSince === undefined ? illegal(state, msg('ticket.noUnread')) : undefined;
     case 'close':
@@ -289,6 +293,7 @@ const validateCommand = (state: TicketState, command: AnyEnvelope): Refusal | un
     case 'major-incident':
     case 'absorb':
     case 'delivery-failed':
+    case 'delivery-settled':
     case 'retarget':
     case 'assign':
     case 'start':

@@ -10,6 +10,7 @@ const derived: ReadonlySet<string> = new Set<keyof TicketRecord>([
   'next',
   'nextDeadline',
   'lastWriter',
+  'undelivered',
   'needsApproval',
   'clocks',
 ]);

@@ -19,7 +19,7 @@ export const earlier = (a: Deadline | undefined, b: Deadline | undefined): Deadl
 const autoCloseDeadline = ({ record, terms, recordAskedFor }: TicketState): Deadline[] => {
   const { resolvedAt } = record.milestones;
   if (record.state !== 'resolved' || resolvedAt === undefined || recordAskedFor === resolvedAt) return [];
-  if (record.unreadSince !== undefined) return [];
+  if (record.unreadSince !== undefined || record.undelivered) return [];
   return [
     {
       at: resolvedAt + terms.autoCloseAfterMs + (record.autoCloseSuspendedMs ?? 0),

@@ -42,6 +42,13 @@ const bodies: { [N in CommandName]: CommandBodies[N] } = {
   },
   'rollback': { note: 'old rule enabled' },
   'accept': {},
+  'rate': { rating: 4 },
+  'delivery-failed': {
+    recipient: 'qa@acme.example',
+    error: '550',
+    missed: { delivery: 'd', at: opening, isOwed: true },
+  },
+  'delivery-settled': { recipient: 'qa@acme.example', deliveries: ['d'], isResent: true },
   'close': {},
   'reopen': { reason: 'it is back' },
   'cancel': { reason: 'twice' },

@@ -8,7 +8,7 @@ import type { ContractTerms } from '@perennial/domain/contract/rules';
 import type { Cause } from '@perennial/domain/sla/clock/rules';
 import type { Pause, PlanRequest, PlanResult } from '@perennial/domain/sla/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
-import type { CheckResult, TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { CheckResult, Completion, TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { ApprovalCommand, Outcome } from '../approval/contract.ts';
 import type { LastWriters } from './last-writers.ts';
 
@@ -82,6 +82,7 @@ export type WriteEvent =
   | { type: 'flushing' }
   | { type: 'flushed'; seq: number }
   | { type: 'reflush' }
+  | { type: 'completed'; values: Completion }
   | { type: 'handedOver' }
   | { type: 'confirmed'; seq: number }
   | { type: 'recover'; until: number };

@@ -8,6 +8,7 @@ const types: ReadonlySet<string> = new Set<WriteEvent['type']>([
   'flushing',
   'flushed',
   'reflush',
+  'completed',
   'handedOver',
   'confirmed',
   'recover',
@@ -49,6 +50,13 @@ export const applyWrite = (state: TicketState, event: WriteEvent): TicketState =
       };
     case 'reflush':
       return { ...state, reflush: true };
+    case 'completed':
+      // A write before this signal may have removed the values from the store again.
+      return {
+        ...state,
+        reflush: true,
+        record: { ...event.values, ...state.record, rev: state.record.rev + 1 },
+      };
     case 'handedOver':
       return { ...state, handedOver: projectionOf(state).events, events: [] };
     case 'confirmed':

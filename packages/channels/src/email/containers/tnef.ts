@@ -1,7 +1,8 @@
 /** Outlook's `winmail.dat` ([MS-OXTNEF]). */
+
 import { decompressRTF } from '@kenjiuno/decompressrtf';
+import { decodeLabelled } from '@perennial/tabular/decode';
 import { deEncapsulateSync } from 'rtf-stream-parser';
-import { decodeText } from '../charset.ts';
 import { ClosedContainer, type Packed } from './port.ts';
 
 const signature = 0x223e9f78;
@@ -114,7 +115,7 @@ const readRtf = (packed: Buffer): Packed => {
   if (!/\\from(html1|text)/.test(bytes.toString('latin1', 0, 200))) return { name: 'message.rtf', bytes };
   const warnings: string[] = [];
   const { mode, text } = deEncapsulateSync(bytes, {
-    decode: decodeText,
+    decode: decodeLabelled,
     warn: (warning: string) => warnings.push(warning),
   });
   return warnings.length > 0
@@ -128,7 +129,7 @@ export const readTnef = (bytes: Buffer): Packed[] => {
   const charset = `windows-${message.get(attribute.codePage)?.readUInt32LE(0)}`;
   const textOf = (value: Value | undefined, legacy?: Buffer): string => {
     const raw = value?.bytes ?? legacy ?? Buffer.alloc(0);
-    return decodeText(raw, value?.type === valueType.unicode ? 'utf-16le' : charset).replaceAll('\0', '');
+    return decodeLabelled(raw, value?.type === valueType.unicode ? 'utf-16le' : charset).replaceAll('\0', '');
   };
   const bodyOf = (values: Map<number, Value>): Packed[] => {
     if (values.has(property.html)) return [asText('html', textOf(values.get(property.html)))];

@@ -8,8 +8,8 @@ import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { readMail } from '../read.ts';
 
-const read = (source) => {
-  const mail = readMail(Buffer.from(`From: wang@acme.example\r\n${source}`));
+const read = async (source) => {
+  const mail = await readMail(Buffer.from(`From: wang@acme.example\r\n${source}`));
   return {
     ...mail,
     files: Object.fromEntries(mail.files.map(({ name, content }) => [name, Buffer.from(content())])),
@@ -25,8 +25,8 @@ openssl('req -x509 -newkey rsa:2048 -nodes -subj /CN=test -keyout key -out cert'
 const sign = (entity, more = '') => openssl(`cms -sign -nodetach -signer cert -inkey key${more}`, entity);
 const inner = rawMail({ text: '批号不能放行', files: { '日志.bin': log } });
 
-test.each(['', ' -stream'])('opaque S/MIME%s gives its text and files', (more) => {
-  expect(read(sign(inner, more))).toMatchObject({
+test.each(['', ' -stream'])('opaque S/MIME%s gives its text and files', async (more) => {
+  expect(await read(sign(inner, more))).toMatchObject({
     text: '批号不能放行',
     files: { '日志.bin': log },
     unopened: [],
@@ -37,20 +37,20 @@ test.each([
   ['encrypted', () => openssl('cms -encrypt cert', inner)],
   ['damaged', () => sign(inner).slice(0, 900)],
   ['nested', () => sign(sign(sign(sign(inner))))],
-])('S/MIME that is %s stays a file', (reason, source) => {
-  const { unopened, files } = read(source());
+])('S/MIME that is %s stays a file', async (reason, source) => {
+  const { unopened, files } = await read(source());
   expect([unopened, Object.keys(files)]).toEqual([[{ name: 'smime.p7m', reason }], ['smime.p7m']]);
 });
 
-test('a uuencoded file is taken out of the text, and a damaged one stays in it', () => {
+test('a uuencoded file is taken out of the text, and a damaged one stays in it', async () => {
   const script =
     'import sys,binascii\nwhile b := sys.stdin.buffer.read(45): print(binascii.b2a_uu(b).decode().rstrip())';
   const block = `begin 644 日志.bin\n${execFileSync('python3', ['-c', script], { input: log })}\`\n`;
-  expect(read(`\r\n见附件\n${block}end\n请回电`)).toMatchObject({
+  expect(await read(`\r\n见附件\n${block}end\n请回电`)).toMatchObject({
     text: '见附件\n请回电',
     files: { '日志.bin': log },
   });
-  expect(read(`\r\n${block}请回电\nend`).text).toContain('请回电');
+  expect((await read(`\r\n${block}请回电\nend`)).text).toContain('请回电');
 });
 
 const words = (...values) => Buffer.from(Uint32Array.from(values).buffer);
@@ -88,22 +88,22 @@ const fromHtml = tnefWith(
   String.raw`{\rtf1\ansi\ansicpg936\fromhtml1 {\*\htmltag <s>}\'bf\'e2\'b4\'e6{\*\htmltag </s>}80}`,
 );
 
-test('winmail.dat gives its text, and its files under their long names', () => {
-  expect(readTnef(fromHtml)).toMatchObject({
+test('winmail.dat gives its text, and its files under their long names', async () => {
+  expect(await readTnef(fromHtml)).toMatchObject({
     text: '~~库存~~80',
     files: { '放行日志.bin': log.subarray(0, 99) },
   });
-  expect(Object.keys(readTnef(tnefWith(String.raw`{\rtf1\ansi hello}`)).files)).toEqual([
+  expect(Object.keys((await readTnef(tnefWith(String.raw`{\rtf1\ansi hello}`))).files)).toEqual([
     'message.rtf',
     '放行日志.bin',
   ]);
 });
 
-test('a damaged winmail.dat gives the intact file, or stays a file itself', () => {
-  fc.assert(
-    fc.property(fc.nat(fromHtml.length - 1), fc.nat(255), (at, byte) => {
+test('a damaged winmail.dat gives the intact file, or stays a file itself', async () => {
+  await fc.assert(
+    fc.asyncProperty(fc.nat(fromHtml.length - 1), fc.nat(255), async (at, byte) => {
       const bytes = Buffer.from(fromHtml).fill(byte, at, at + 1);
-      const { files, unopened } = readTnef(bytes);
+      const { files, unopened } = await readTnef(bytes);
       expect(Object.values(files)).toContainEqual(unopened.length > 0 ? bytes : log.subarray(0, 99));
     }),
   );

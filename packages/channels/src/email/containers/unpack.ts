@@ -20,19 +20,19 @@ const partOf = ({ name, type, contentId, bytes }: Packed): Part => {
       `attachment; filename*=utf-8''${encodeURIComponent(name.toWellFormed())}`,
     ]);
   if (contentId) headers.set('content-id', [contentId]);
-  return { headers, type: contentType.replace(/;.*/s, '').toLowerCase(), body: bytes, children: [] };
+  return { headers, type: contentType.replace(/;.*/s, '').toLowerCase(), chunks: [bytes], children: [] };
 };
 
-const openSigned = (part: Part): Part[] => {
+const openSigned = async (part: Part): Promise<Part[]> => {
   const bytes = signedContent(contentOf(part));
   // A signed document, such as `order.pdf.p7m`, holds no MIME entity.
   if (!/^content-type:/im.test(bytes.toString('latin1', 0, 8_192))) throw new ClosedContainer();
-  return [parseMime(bytes)];
+  return [await parseMime(bytes)];
 };
 
-const openTnef = (part: Part): Part[] => readTnef(contentOf(part)).map(partOf);
+const openTnef = async (part: Part): Promise<Part[]> => readTnef(contentOf(part)).map(partOf);
 
-const openerOf = (part: Part): ((container: Part) => Part[]) | undefined => {
+const openerOf = (part: Part): ((container: Part) => Promise<Part[]>) | undefined => {
   const name = fileNameOf(part).toLowerCase();
   if (/^application\/(x-)?pkcs7-mime$/.test(part.type) || name === 'smime.p7m') return openSigned;
   return /^application\/(vnd\.)?ms-tnef$/.test(part.type) || name === 'winmail.dat' ? openTnef : undefined;
@@ -54,15 +54,17 @@ const withUuencodedFiles = (part: Part): Part => {
   return withChildren(part, [text, ...named].map(partOf));
 };
 
-export const unpack = (root: Part): { root: Part; unopened: Unopened[] } => {
+export const unpack = async (root: Part): Promise<{ root: Part; unopened: Unopened[] }> => {
   const unopened: Unopened[] = [];
   let parts = 0;
-  const visit = (given: Part, depth: number): Part => {
+  const visit = async (given: Part, depth: number): Promise<Part> => {
     const part = parts < maxParts && depth < maxDepth ? withUuencodedFiles(given) : given;
     if (part.children.length > 0) {
       const below = part === given ? depth : depth + 1;
       parts += part.children.length;
-      return { ...part, children: part.children.map((child) => visit(child, below)) };
+      const children: Part[] = [];
+      for (const child of part.children) children.push(await visit(child, below));
+      return { ...part, children };
     }
     const open = openerOf(part);
     if (!open) return part;
@@ -72,11 +74,11 @@ export const unpack = (root: Part): { root: Part; unopened: Unopened[] } => {
     };
     if (depth >= maxDepth || parts >= maxParts) return keep('nested');
     try {
-      return visit(withChildren(part, open(part)), depth + 1);
+      return await visit(withChildren(part, await open(part)), depth + 1);
     } catch (error) {
       // The parsers throw errors of their own on malformed input.
       return keep(error instanceof ClosedContainer ? error.reason : 'damaged');
     }
   };
-  return { root: visit(root, 0), unopened };
+  return { root: await visit(root, 0), unopened };
 };

@@ -105,11 +105,19 @@ export const addTickets: AddCommands = (program, cli) => {
       const response = await openRequest({
         ...targetOf(cli, 'intake'),
         path: '/v1/ticket-export/table',
-        query,
+        query: { ...query, ...(/\.xlsx$/i.test(out) && { format: 'xlsx' }) },
       });
-      // `text()` would drop the byte order mark, which Excel needs.
-      await writeOut(cli, out, Buffer.from(await response.arrayBuffer()).toString());
+      await writeOut(cli, out, Buffer.from(await response.arrayBuffer()));
     });
+
+  ticket
+    .command('resend')
+    .argument('<no>')
+    .requiredOption('--address <address>')
+    .option('--to <email>')
+    .action((no, body) =>
+      cli.print(intake.post('/v1/tickets/{no}/deliveries/resend', { no, body }), ticketSheet),
+    );
 
   ticket
     .command('apply-reply')

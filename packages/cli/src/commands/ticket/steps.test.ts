@@ -133,6 +133,7 @@ const table: [name: (typeof postedCommands)[number], argv: string[], body: objec
   ],
   ['rollback', ['rollback', '--note', 'restored'], { note: 'restored' }],
   ['accept', ['accept'], {}],
+  ['rate', ['rate', '--rating', '4'], { rating: 4 }],
   [
     'close',
     ['close', '--unchanged', 'advice only', '--note', 'x'],

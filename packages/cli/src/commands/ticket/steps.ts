@@ -38,6 +38,7 @@ export const customFieldOptions = {
 
 const reason = required('--reason <text>');
 const note = '--note <text>';
+const rating = { flags: '--rating <1-5>', parse: wholeNumber };
 const message = {
   text: required('--text <text>'),
   attachments: { flags: '--attach <sha256>', repeat: true },
@@ -126,7 +127,8 @@ export const ticketSteps: { [Name in PostedCommand]: BodyOptions<BodyOf<`/v1/tic
   'approve': { verdict: required('--verdict <verdict>', { choices: ['approve', 'reject'] }), reason },
   'verify': { checks: required('--check <result>', { repeat: true, parse: checkResult }) },
   'rollback': { note: required(note) },
-  'accept': { note },
+  'accept': { note, rating },
+  'rate': { note, rating },
   'close': { ...changeRecord, note },
   'reopen': { reason },
   'cancel': { reason },

@@ -1,8 +1,11 @@
 /** Judges whether a message reports that the whole system is down now. */
+
+import type { Level } from '../../ticket/rules.ts';
 import { onlySoundsWide, reportsCrash, saysSystemIsDown } from './bounds.ts';
 import { clausesOf, plainText } from './clauses.ts';
 import { isTrouble, type OutageVerdict, verdictOf } from './grammar.ts';
 import { featuresOf, likelihoodOf } from './likelihood.ts';
+import type { Role } from './roles.ts';
 import trained from './weights.json' with { type: 'json' };
 
 const weights = new Map<string, number>(Object.entries(trained));
@@ -45,4 +48,18 @@ export const judgeOutage = (text: string): OutageVerdict => {
     return 'outage';
   if (stated === 'outage' || saysSystemIsDown(plain) || reportsCrash(clauses)) return 'unsure';
   return likelihood >= (isLong || isOnlySupposed ? weakUnsureFrom : unsureFrom) ? 'unsure' : 'none';
+};
+
+const goesOn = /还是|仍|依[然旧]|又不|\b(?:still|again)\b/;
+const wideRoles: readonly Role[] = ['system', 'everyone', 'crash', 'halt', 'urgent'];
+
+/** "It still does not work" speaks of its ticket's own trouble, which is an outage only if the ticket is a P1. */
+export const judgeReply = (text: string, ticket: { level: Level } | undefined): OutageVerdict => {
+  const plain = plainText(text);
+  const isSameTrouble =
+    ticket !== undefined &&
+    ticket.level !== 'P1' &&
+    goesOn.test(plain) &&
+    !clausesOf(plain).some((clause) => wideRoles.some((role) => clause.has(role)));
+  return isSameTrouble ? 'none' : judgeOutage(text);
 };

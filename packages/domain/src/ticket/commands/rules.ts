@@ -67,6 +67,9 @@ export type Correction = {
   dataScope?: string;
 };
 
+/** `at` is the time of the message. `isOwed`: it was for the one who asked, and not a copy. */
+type MissedMessage = { delivery: string; at: number; isOwed: boolean };
+
 /** Instants are epoch milliseconds. */
 export type CommandBodies = {
   'acknowledge': Record<never, never>;
@@ -117,8 +120,11 @@ export type CommandBodies = {
   /** Intake sets `unagreed` and `until`, so commands of earlier releases replay unchanged. */
   'hold': { on: HoldTarget; reason: string; unagreed?: true; until?: number };
   'resume': { note?: string };
-  /** `outage`: when one was confirmed, and the clocks from then on that are due before the ticket's own. */
-  'priority': { level: Level; reason: string; outage?: { at: number; clocks: Clock[] } };
+  /**
+   * `outage`: when one was confirmed, and the clocks from then on that are due before the ticket's own. `isJudged`: a person
+   * chose the level.
+   */
+  'priority': { level: Level; reason: string; isJudged?: true; outage?: { at: number; clocks: Clock[] } };
   'propose-fix': { summary: string; changeRecord?: ChangeRecord; rollback?: Rollback };
   'approve': { verdict: 'approve' | 'reject'; reason: string };
   'verify': { checks: { kind: CheckKind; result: 'pass' | 'fail'; note?: string; evidence?: string }[] };
@@ -126,11 +132,16 @@ export type CommandBodies = {
   /** `rating`: customer satisfaction from 1 (very dissatisfied) to 5 (very satisfied). */
   'accept': { note?: string; rating?: number };
   'close': { changeRecord?: ChangeRecord; note?: string };
-  'reopen': { reason: string };
+  /** Intake sets `unassign` if the assignee has left. */
+  'reopen': { reason: string; unassign?: true };
   'cancel': { reason: string; refiledAs?: string };
   'alert-ended': { endedAt: number };
-  /** A notification about the ticket bounced. */
-  'delivery-failed': { recipient: string; error: string };
+  /** A notification about the ticket was refused or bounced. `missed` is set if the customer has to hear it. */
+  'delivery-failed': { recipient: string; error: string; missed?: MissedMessage };
+  /** Staff have sent these deliveries again, or have told their recipient in another way. */
+  'delivery-settled': { recipient: string; deliveries: string[]; isResent: boolean };
+  /** Gives or corrects the rating of a ticket that was accepted or closed, or adds a remark. */
+  'rate': { note?: string; rating?: number };
   /** `since`: when the triggering event became known. Default: now. */
   'attach-clock': { clock: string; since?: number; reason: string };
   /** `cancel`: a clock that is not breached yet counts as cancelled, not as met. Only a visit sets it. */

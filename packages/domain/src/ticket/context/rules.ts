@@ -56,7 +56,7 @@ export const maxDataScope = 500;
 
 type Sourced = { sources?: FieldSources; needsTriage?: boolean; context: { dataScope?: string } };
 
-/** Tickets of earlier releases have only `needsTriage`, which does not say which values were guessed. */
+/** `needsTriage` without `sources` occurs only while an older workflow is replayed. */
 export const sourceOf = ({ sources, needsTriage, context }: Sourced, field: SourcedField): FieldSource => {
   if (field === 'dataScope') return sources?.dataScope ?? (context.dataScope ? 'stated' : 'unknown');
   return sources?.[field] ?? (needsTriage ? 'inferred' : 'stated');

@@ -135,6 +135,15 @@ export type Hold = {
   from: TicketStateName;
 };
 
+export type Undelivered = {
+  since: number;
+  deliveries: string[];
+  /** The first response was among them, so it is owed again. */
+  owesResponse?: true;
+  /** The reason of the hold that this ended. Sending again restores it. */
+  hold?: string;
+};
+
 export type Milestones = {
   acknowledgedAt?: number;
   triagedAt?: number;
@@ -225,7 +234,9 @@ export type TicketRecord = TicketOrigin &
     pendingRollback?: { instructions: string; since: number };
     /** When the first unread customer message on the resolved ticket arrived. Automatic closing is suspended meanwhile. */
     unreadSince?: number;
-    /** Absent on new and imported tickets and those of earlier releases, so read it with `lastWritersOf`. */
+    /** Messages that the customer did not get. Automatic closing is suspended meanwhile. For staff only. */
+    undelivered?: Undelivered;
+    /** Absent until the second event. */
     lastWriter?: Writer;
     /** How long automatic closing has been suspended since the ticket was resolved. */
     autoCloseSuspendedMs?: number;
@@ -255,3 +266,7 @@ export const lacksChangeRecord = ({
   changeRecord?: object;
   milestones: { answeredAt?: number | string };
 }): boolean => changeRecord === undefined && milestones.answeredAt === undefined;
+
+/** The fields that format 11 adds to older tickets. A running workflow gets them by this signal. */
+export type Completion = Pick<TicketRecord, 'attachmentNames' | 'lastWriter' | 'sources'>;
+export const completeSignal = 'complete';

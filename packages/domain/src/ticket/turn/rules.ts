@@ -40,13 +40,16 @@ type Facts = {
   state: TicketStateName;
   type: TicketType;
   run?: string;
+  lastWriter?: Writer | undefined;
   hold?: { on: string };
   unreadSince?: number;
+  undelivered?: object;
   milestones: { acceptedAt?: number };
 };
 
-export const turnOf = (ticket: Facts, lastWriter: Writer = 'nobody'): TicketTurn => {
-  const { state, hold } = ticket;
+export const turnOf = (ticket: Facts): TicketTurn => {
+  const { state, hold, lastWriter = 'nobody' } = ticket;
+  if (ticket.undelivered) return 'reply';
   if (state === 'closed' || state === 'cancelled') return 'nobody';
   if (state === 'resolved') {
     if (ticket.unreadSince !== undefined) return 'reply';

@@ -84,7 +84,7 @@ export const pages = {
   'field.value': 'Exact value',
   'field.section': 'Request details',
   'field.edit': 'Edit request details',
-  'export': 'Export CSV',
+  'export': 'Export to Excel',
   'rule.actor': 'Rule “{name}”',
   'rule.intro':
     'Rules assign, tag and notify. They never sign or stop a clock. Up to {max} rules; if several assign, the first wins.',

@@ -85,7 +85,7 @@ export const pages = {
   'field.value': '字段值（完全匹配）',
   'field.section': '请求信息',
   'field.edit': '编辑请求信息',
-  'export': '导出 CSV',
+  'export': '导出 Excel',
   'rule.actor': '规则“{name}”',
   'rule.intro':
     '规则可以指派、添加标签和通知，不能签署或停止计时。最多 {max} 条；多条同时指派时以靠前的为准。',

@@ -16,7 +16,7 @@ import { storeFile } from '../../inbound/actions/store-file.ts';
 import type { Store } from '../../store.ts';
 import { withoutConfirmationCode } from './hide-code.ts';
 import type { MailChannel } from './mailboxes.ts';
-import { bouncedDelivery, staffReplyOf, threadOf } from './trace.ts';
+import { bouncedDelivery, maxCopies, staffReplyOf, threadOf } from './trace.ts';
 
 export type MailDeps = {
   store: Pick<Store, 'attachments' | 'deliveries' | 'senders'>;
@@ -51,7 +51,7 @@ const copiesOf = ({ from, to, cc, deliveredTo }: Mail, own: readonly string[]): 
       !tokenIn(address) &&
       !vendors.includes(domainOf(address)),
   );
-  return [...new Set(others)].slice(0, 50);
+  return [...new Set(others)];
 };
 
 /** If there are too many, attached files go before the images in the text, which are often logos. */
@@ -68,14 +68,11 @@ const storeFiles = async ({ store }: MailDeps, tenant: string, { files }: Mail) 
   return { attachments, leftOut };
 };
 
-const read = ({ logger }: MailDeps, { raw, own, tenant }: Arrival): Mail => {
-  try {
-    return readMail(raw, own);
-  } catch (err) {
+const read = ({ logger }: MailDeps, { raw, own, tenant }: Arrival): Promise<Mail> =>
+  readMail(raw, own).catch((err: unknown) => {
     logger.error({ err, tenant }, 'failed to read a mail; it goes to triage');
     return readEnvelope(raw);
-  }
-};
+  });
 
 const verify = (
   { logger, resolveTxt = async () => [] }: MailDeps,
@@ -117,7 +114,7 @@ const unwrapForward = async (
     return isStaff || (senders.length === 0 && own.map(domainOf).includes(domainOf(address)));
   };
   const { name, address } = mail.from;
-  for (const { remark, ...original } of forwardedIn(mail)) {
+  for await (const { remark, ...original } of forwardedIn(mail)) {
     if (!(await isColleague(address))) break;
     if (original.from.address === '' || (await isColleague(original.from.address))) continue;
     return { ...mail, ...original, oneAuthor: false, forwardedBy: { name: name || address, remark } };
@@ -130,7 +127,7 @@ export const draftOfMail = async (deps: MailDeps, arrival: Arrival): Promise<Inb
   const { store, master } = deps;
   const { tenant, channel, own, raw } = arrival;
   const tracing = { store, master, tenant };
-  const whole = read(deps, arrival);
+  const whole = await read(deps, arrival);
   const masked = withoutConfirmationCode(tenant, whole);
   const received = masked ?? whole;
   // A mailbox states the time of arrival itself.
@@ -141,7 +138,7 @@ export const draftOfMail = async (deps: MailDeps, arrival: Arrival): Promise<Inb
   const byStaff = staffReplyOf(tracing, received, own);
   const mail: Unwrapped =
     byStaff.staffReply || received.bounce ? received : await unwrapForward(deps, arrival, received);
-  const { from, subject, references, automatic, forwardedBy } = mail;
+  const { from, subject, references, automatic, button, forwardedBy } = mail;
   const fault = arrival.fault ?? (mail.unreadable ? 'unreadable' : undefined);
   const isRequest = automatic !== 'loop' && !mail.bounce;
   const [verified, { attachments, leftOut }, original] = await Promise.all([
@@ -171,11 +168,13 @@ export const draftOfMail = async (deps: MailDeps, arrival: Arrival): Promise<Inb
     attachments,
     ...(forwardedBy && { forwardedBy }),
     ...(original && { original }),
-    ...(cc.length > 0 && { cc }),
+    ...(cc.length > 0 && { cc: cc.slice(0, maxCopies) }),
+    ...(cc.length > maxCopies && { moreCc: cc.length - maxCopies }),
     ...(thread && { thread }),
     ...byStaff,
     ...(references.length > 0 && { references }),
     ...(automatic && { automatic }),
+    ...(button && { button }),
     ...(fault && { fault }),
     ...(await bounceOf(deps, tenant, mail)),
   };

@@ -45,7 +45,7 @@ const marksOf = ({ references, to, cc, deliveredTo }: Mail): string[] => [
 export const threadOf = (tracing: Tracing, mail: Mail): string | undefined =>
   byToken(tracing, marksOf(mail)) ?? byThreadRoot(tracing, mail.references, wholeText(mail));
 
-const maxCopies = 50;
+export const maxCopies = 50;
 
 /** If no recipient is known as the mailbox, the first is taken for an alias of it. */
 const otherRecipients = ({ from, to, cc, deliveredTo }: Mail, own: readonly string[]): string[] => {

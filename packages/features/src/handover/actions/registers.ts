@@ -1,10 +1,12 @@
 /** Where the registers name a person as responsible. */
+
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
+import { handedOver, shiftsAhead } from '@perennial/domain/rota/hand-over';
 import { msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
 import type { Duty, Holder } from './duty.ts';
 
-export const registerDuties = async ({ store, scope, person }: Holder): Promise<Duty[]> => {
+export const registerDuties = async ({ store, scope, person, now }: Holder): Promise<Duty[]> => {
   const dutiesIn = async <N extends RegisterName>(
     register: N,
     code: Duty['code'],
@@ -18,8 +20,6 @@ export const registerDuties = async ({ store, scope, person }: Holder): Promise<
       reassign: ({ scope: by, to, reason }) =>
         store.registers.put(by, register, [reassigned(row, to)], reason),
     }));
-  const swapped = (people: string[], to: string): string[] =>
-    people.map((one) => (one === person ? to : one));
   const all = await Promise.all([
     dutiesIn(
       'groups',
@@ -36,8 +36,8 @@ export const registerDuties = async ({ store, scope, person }: Holder): Promise<
     dutiesIn(
       'rotas',
       'rota.member',
-      ({ people }) => people.includes(person),
-      (row, to) => ({ ...row, people: swapped(row.people, to) }),
+      (row) => row.people.includes(person) || shiftsAhead(row, person, now).length > 0,
+      (row, to) => handedOver(row, person, to, now),
     ),
     dutiesIn(
       'sites',

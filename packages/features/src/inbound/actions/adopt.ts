@@ -1,11 +1,13 @@
 /** An agent turns a waiting message, or a call, into a ticket or a message on one. */
 
 import { DomainError, invalidField, notFound } from '@perennial/domain/errors';
+import { mailDomainOf } from '@perennial/domain/inbound/mail-domain';
 import type { Adoption, InboundDraft, InboundMessage, Sender } from '@perennial/domain/inbound/rules';
 import type { AdoptBody } from '@perennial/domain/inbound/schema';
+import { customerRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
-import { msg } from '@perennial/messages/message';
+import { fromField, msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
 import { placeOf } from '../../ticket/actions/gather-context.ts';
 import { moduleOf } from '../../ticket/actions/module-of.ts';
@@ -102,7 +104,12 @@ export const concludeAdoption = async (
   if (outcome === 'triage')
     throw new DomainError(
       'inbound.refused',
-      msg('inbound.refused', { detail: triage?.detail ?? triage?.reason ?? '' }),
+      msg('inbound.refused', {
+        detail:
+          triage?.detail === undefined
+            ? (triage?.reason ?? '')
+            : fromField('detail', { ...triage, detail: triage.detail }),
+      }),
     );
   if (!remember || !sender || from.identity || from.address === '') return message;
   const { senders, isStaff, isFormerStaff } = await store.senders.find(scope.tenant, channel, from.address);
@@ -110,6 +117,19 @@ export const concludeAdoption = async (
   await store.senders.link(scope, channel, from.address, sender);
   if (channel === 'email') await store.inbound.requeueUnknown(message);
   return message;
+};
+
+/** @throws DomainError `request.invalid` for a public mail provider. */
+const rememberDomain = async (store: Store, scope: Scope, { from }: From, id: string): Promise<void> => {
+  const domain = mailDomainOf(from.address);
+  const customer = await store.registers.get(scope, 'customers', id);
+  const row = customerRow.safeParse({
+    ...customer,
+    mailDomains: [...new Set([...(customer?.mailDomains ?? []), domain])],
+  });
+  if (!row.success)
+    throw invalidField('/rememberDomain', 'invalid', msg('inbound.domainRefused', { domain }));
+  await store.registers.put(scope, 'customers', [row.data], domain);
 };
 
 export const adoptInbound = async (
@@ -120,8 +140,9 @@ export const adoptInbound = async (
 ): Promise<InboundMessage> => {
   const { store } = deps;
   const waiting = await store.inbound.get(scope, id);
-  const adopted =
-    waiting && (await store.inbound.adopt(scope, id, await adoptionOf(store, scope, waiting, body)));
+  const adoption = waiting && (await adoptionOf(store, scope, waiting, body));
+  if (adoption && body.rememberDomain) await rememberDomain(store, scope, waiting, adoption.sender.customer);
+  const adopted = adoption && (await store.inbound.adopt(scope, id, adoption));
   if (!adopted) throw notFound(msg('inbound.notFound', { id }));
   if (adopted.pagedAt) await store.pagings.end(scope, { kind: 'triage', id });
   return concludeAdoption(store, scope, await processInbound(deps, adopted), body.remember);

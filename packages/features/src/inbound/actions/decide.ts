@@ -1,13 +1,8 @@
 /** The one place that decides what a message asks for. It changes nothing. */
 import { mayBeAutomatic } from '@perennial/domain/inbound/absence';
-import {
-  asksForStatus,
-  isCourtesy,
-  mentionsThanks,
-  ticketNumbersIn,
-} from '@perennial/domain/inbound/read-text';
+import { type ButtonPress, writtenIn } from '@perennial/domain/inbound/meaning';
+import { asksForStatus, mentionsThanks, ticketNumbersIn } from '@perennial/domain/inbound/read-text';
 import type { InboundMessage, Sender, TicketFacts, TriageReason } from '@perennial/domain/inbound/rules';
-import { withoutSignature } from '@perennial/domain/inbound/signature';
 import { mentionsTrouble } from '@perennial/domain/inbound/urgency/judge';
 import type { Person } from '@perennial/domain/register/schema';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -26,6 +21,7 @@ export type Decision =
     }
   | { action: 'append'; sender: Sender; ticket: TicketRecord; subject: string; onlyThanks: boolean }
   | { action: 'staff'; sender?: undefined; staff: Person; ticket: TicketRecord }
+  | { action: 'note'; sender: Sender; ticket: TicketRecord; press: ButtonPress }
   | { action: 'status'; sender: Sender; no?: string | undefined }
   | { action: 'converse'; sender: Sender }
   | { action: 'triage'; reason: TriageReason; sender?: Sender | undefined; no?: string | undefined }
@@ -40,8 +36,8 @@ const fromText = (message: InboundMessage, thread: Thread, content: NewContent, 
   const about = { sender, no: ticket?.no };
   if (!ticket && thread.isOtherMail && !adoption && !thread.foreign)
     return { action: 'triage', reason: 'otherMail', sender };
-  const words = withoutSignature(content.added, [sender.name, message.from.name]);
-  const isOnlyText = attachments.length === 0 && !adoption;
+  const { words, hasFiles, isThanks } = writtenIn(message, content, [sender.name, message.from.name]);
+  const isOnlyText = !hasFiles && !adoption;
   // In a thread, "any news?" is for the agent to read.
   const isReply =
     ticket !== undefined && (message.thread !== undefined || Boolean(message.references?.length));
@@ -55,7 +51,7 @@ const fromText = (message: InboundMessage, thread: Thread, content: NewContent, 
     return `${subject}${text}`.trim() === '' && attachments.length === 0
       ? { action: 'triage', reason: 'unclear', sender }
       : { action: 'open', sender, facts: {}, similar: thread.similar };
-  const onlyThanks = isOnlyText && isCourtesy(`${content.subject} ${words}`);
+  const onlyThanks = isThanks && !adoption;
   if (!isEnded(ticket.state))
     return { action: 'append', sender, ticket, subject: content.subject, onlyThanks };
   if (onlyThanks) return { action: 'ignore', ...about };
@@ -65,6 +61,16 @@ const fromText = (message: InboundMessage, thread: Thread, content: NewContent, 
   if ((mayBeThanks || automatic) && !adoption && !emergency && !unsure)
     return { action: 'triage', reason: 'afterClosing', ...about };
   return { action: 'open', sender, facts: {}, followUp: ticket };
+};
+
+/** It never opens a ticket, ends a hold or stops automatic closing. A recall or a declined meeting must still be seen. */
+const fromButton = (press: ButtonPress, { sender, tickets, isStaff }: Thread): Decision => {
+  const ticket = tickets.at(-1);
+  if (sender && !isStaff && ticket && !isEnded(ticket.state))
+    return { action: 'note', sender, ticket, press };
+  const isNews = press.kind === 'recall' || (press.kind === 'meetingReply' && !press.isAccepted);
+  const about = { sender, no: ticket?.no };
+  return isNews ? { action: 'triage', reason: 'unclear', ...about } : { action: 'ignore', ...about };
 };
 
 export const decide = (
@@ -84,6 +90,7 @@ export const decide = (
     if (automatic === 'auto-reply' && emergency) return { action: 'triage', reason: 'unclear', ...about };
     if (automatic === 'auto-reply' || automatic === 'loop') return { action: 'ignore', ...about };
     if (fault) return { action: 'triage', reason: fault, ...about };
+    if (thread.press) return fromButton(thread.press, thread);
     // A person checks that none of the colleague's words is in the part that the customer will see.
     if (forwardedBy) return { action: 'triage', reason: 'fromStaff', ...about };
   }

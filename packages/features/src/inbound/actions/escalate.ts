@@ -40,13 +40,19 @@ const page = async (store: Store, message: InboundMessage, ticket?: TicketRecord
   return true;
 };
 
+const inReview = ({ receivedAt, triage }: InboundMessage): NonNullable<Escalation['triage']> => ({
+  reason: 'maybeOutage',
+  ...triage,
+  dueAt: receivedAt + inboundLimits.outageReviewMs,
+});
+
 /** The notification is sent at most once a minute, so that a burst does not flood the leads. */
 const askForReview = async (
   { store, now }: UseCaseDeps,
   message: InboundMessage,
   ticket?: TicketRecord,
 ): Promise<Escalation> => {
-  const { tenant, receivedAt, triage } = message;
+  const { tenant } = message;
   const { outageReviewMs } = inboundLimits;
   const notices = notify({
     id: `inbound-review/${tenant}/${Math.floor(now() / 60_000)}`,
@@ -62,7 +68,7 @@ const askForReview = async (
       text: mailMessages(locale)('inbound.reviewText', { minutes: outageReviewMs / 60_000 }),
     }),
   });
-  return { triage: { reason: 'maybeOutage', ...triage, dueAt: receivedAt + outageReviewMs }, notices };
+  return { triage: inReview(message), notices };
 };
 
 const alert = async (
@@ -75,7 +81,8 @@ const alert = async (
   const isStated = intent?.kind === 'open' && intent.impact !== undefined && outcome === 'opened';
   if (adoption || isStated || (ticket?.level === 'P1' && isUnresolved(ticket))) return {};
   if (emergency && ticket && (await store.pagings.isOutagePaged(ticket))) return {};
-  if (emergency && (await page(store, message, ticket))) return { pagedAt: now() };
+  if (emergency && (await page(store, message, ticket)))
+    return { pagedAt: now(), ...(ticket && { triage: inReview(message) }) };
   return askForReview(deps, message, ticket);
 };
 
@@ -154,13 +161,14 @@ const isReview = ({ kind, actor }: Pick<TicketEvent, 'kind' | 'actor'>): boolean
  */
 export const escalateOverdue = async (store: Store, message: InboundMessage): Promise<boolean> => {
   const { id, emergency, unsure, pagedAt, receivedAt } = message;
-  if (!(emergency || unsure) || pagedAt) return true;
+  if (!(emergency || unsure)) return true;
   const scope = vendorScope(message);
   const ticket = await ticketOf(store, message);
   const events = ticket ? await everyItem((one) => store.tickets.timeline(scope, ticket.no, one)) : [];
   const isSeen = events.some((event) => event.at >= receivedAt && isReview(event));
   if (!ticket || !isSeen) {
-    if (!(ticket && (await store.pagings.isOutagePaged(ticket)))) await page(store, message, ticket);
+    if (!pagedAt && !(ticket && (await store.pagings.isOutagePaged(ticket))))
+      await page(store, message, ticket);
     return true;
   }
   await store.inbound.dismiss(scope, id, { reason: ticket.level, sameSender: false });

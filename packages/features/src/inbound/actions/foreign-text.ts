@@ -1,6 +1,6 @@
 /** A reply repeats parts of the mail that it answers. This keeps them from readers for whom that mail was not meant. */
 
-import { introducedQuoteLines } from '@perennial/channels/email/quotes';
+import { splitQuotes } from '@perennial/channels/email/quotes';
 import { idHash, isOwnMessageId } from '@perennial/channels/email/trace';
 import { letterText } from '@perennial/compose/letter';
 import { dayMs } from '@perennial/domain/calendar/dates';
@@ -26,6 +26,12 @@ const quotedTickets = async (store: Store, message: InboundMessage): Promise<Tic
 
 const answeredWithinMs = 90 * dayMs;
 
+/** Our recent mails to the customer that were about no ticket. */
+const otherMailsTo = async (store: Store, { tenant, receivedAt }: InboundMessage, customer: string) =>
+  (await store.deliveries.otherMails(tenant, customer, receivedAt - answeredWithinMs)).map(
+    ({ payload, letter, locale }) => (letter ? letterText(locale, letter) : payload),
+  );
+
 /**
  * Whether it answers one of our mails that was about no ticket, such as an offer or a report. Some programs send a
  * reply without references, so the subject counts too.
@@ -35,45 +41,36 @@ export const answersOtherMail = async (
   message: InboundMessage,
   { sender, tickets }: Thread,
 ): Promise<boolean> => {
-  const { tenant, thread, references = [], subject = '', receivedAt } = message;
+  const { tenant, thread, references = [], subject = '' } = message;
   if (!sender || thread !== undefined) return false;
   const ticketRoots = tickets.map(({ no }) => idHash(`${tenant}/${no}`));
   const own = references.filter(isOwnMessageId);
   if (own.length > 0) return !own.some((id) => ticketRoots.some((root) => id.startsWith(root)));
-  if (tickets.length > 0 || !(isReplySubject(subject) || isForwardSubject(subject))) return false;
-  const sent = await store.deliveries.otherMails(tenant, sender.customer, receivedAt - answeredWithinMs);
-  return sent.some(
-    ({ payload, letter, locale }) =>
-      (letter ? letterText(locale, letter) : payload).subject === bareSubject(subject),
+  // A further reply quotes what the first one did, although its references now lead to a ticket.
+  if (tickets[0])
+    return (
+      references.length > 0 &&
+      (await store.inbound.mailsOf(tenant, tickets[0].no)).some(
+        ({ externalId, triage }) => triage?.reason === 'otherMail' && references.includes(externalId),
+      )
+    );
+  if (!isReplySubject(subject) && !isForwardSubject(subject)) return false;
+  return (await otherMailsTo(store, message, sender.customer)).some(
+    (sent) => sent.subject === bareSubject(subject),
   );
-};
-
-/** The most lines from "On Monday, … wrote:" to the first quoted one. */
-const introductionLines = 4;
-
-/** A quote without `>` runs to the end. Below one that is marked with `>`, the sender's answer stays. */
-export const withoutQuotes = (text: string): string => {
-  const lines = text.split('\n');
-  const toTheEnd = introducedQuoteLines(lines);
-  const marked = lines.map((line) => line.trimStart().startsWith('>'));
-  const start = toTheEnd.findIndex((isQuoted, at) => isQuoted && !marked[at]);
-  const isQuoted = marked.slice(start, start + introductionLines).includes(true) ? marked : toTheEnd;
-  return lines
-    .filter((_, at) => !isQuoted[at])
-    .join('\n')
-    .trim();
 };
 
 /**
  * Returns the message as its ticket may show it. It loses its quotes if it leaves the thread of the mail that it
  * answers, because that mail may have had an internal note. It also loses its subject and Cc if that mail may have been
- * about another customer, as a page, a report or the mail of a refiled ticket may.
+ * about another customer, as a page, a report or the mail of a refiled ticket may. `withheld` has the quoted
+ * lines that we did not write, which may be the sender's.
  */
 export const withoutForeignText = async (
   store: Store,
   message: InboundMessage,
   { sender, tickets, isOtherMail }: Thread,
-): Promise<InboundMessage> => {
+): Promise<InboundMessage & { withheld?: string }> => {
   const { adoption } = message;
   // Until a message is on a ticket, only staff read it.
   if (!sender || !(adoption || tickets[0]?.refiledFrom || (isOtherMail && tickets.length > 0)))
@@ -85,6 +82,8 @@ export const withoutForeignText = async (
     quoted.some(({ no, customer }) => customer !== sender.customer || (adoption && staffOnly.has(no)));
   const leavesThread = adoption && quoted.some(({ no }) => tickets.every((one) => one.no !== no));
   if (!isForeign && !leavesThread) return message;
-  const { added } = await newContentOf(store, message, quoted);
-  return { ...message, text: withoutQuotes(added), quoted: '', ...(isForeign && { subject: '', cc: [] }) };
+  const sent = isOtherMail ? await otherMailsTo(store, message, sender.customer) : [];
+  const { added } = await newContentOf(store, message, quoted, sent);
+  const { own: text, quoted: withheld } = splitQuotes(added);
+  return { ...message, text, withheld, quoted: '', ...(isForeign && { subject: '', cc: [] }) };
 };

@@ -17,6 +17,8 @@ import { vendorScope } from './deps.ts';
 /** `subject` is empty if the ticket has it already. */
 export type NewContent = Folded & { subject: string };
 
+type Sent = { subject: string; text: string };
+
 const maxEvents = 5_000;
 
 /** These are added to a mail as it is sent. */
@@ -32,6 +34,7 @@ const conversationOf = async (
   store: Store,
   message: InboundMessage,
   tickets: readonly TicketRecord[],
+  others: readonly Sent[],
 ): Promise<Conversation> => {
   const { tenant, from } = message;
   const ofAll = async <T>(read: (no: string) => Promise<T[]>): Promise<T[]> =>
@@ -49,7 +52,8 @@ const conversationOf = async (
     ...received.map((mail) => mail.from),
     ...events.map(({ actor }) => actor),
   ];
-  const sentSubjects = new Set(sent.map(({ payload }) => payload.subject));
+  const mails = [...sent.map(({ payload }) => payload), ...others];
+  const sentSubjects = new Set(mails.map(({ subject }) => subject));
   return {
     names: people.flatMap((one) => one?.name ?? []),
     subjects: [
@@ -61,20 +65,22 @@ const conversationOf = async (
       ...tickets.map(({ description }) => description),
       ...events.flatMap(({ data }) => typedIn(data)),
       // The HTML part starts with the vendor's name and the subject.
-      ...sent.map(({ payload }) => `${vendor?.name ?? ''}\n${payload.subject}\n\n${maskLinks(payload.text)}`),
+      ...mails.map(({ subject, text }) => `${vendor?.name ?? ''}\n${subject}\n\n${maskLinks(text)}`),
       ...staffHints(),
     ],
   };
 };
 
+/** `others` are mails of ours that it may quote, besides those about its tickets. */
 export const newContentOf = async (
   store: Store,
   message: InboundMessage,
   tickets: readonly TicketRecord[],
+  others: readonly Sent[] = [],
 ): Promise<NewContent> => {
   const { channel, subject = '', quoted, adoption } = message;
   const text = adoption?.text ?? message.text;
-  if (channel !== 'email' || tickets.length === 0 || adoption?.text)
+  if (channel !== 'email' || tickets.length + others.length === 0 || adoption?.text)
     return { text, added: text, subject: bareSubject(subject), ...(quoted && { quoted }) };
   // A reply may quote our mail about the ticket that this one replaces.
   const from = tickets[0]?.refiledFrom;
@@ -83,6 +89,7 @@ export const newContentOf = async (
     store,
     message,
     replaced ? [replaced.record, ...tickets] : tickets,
+    others,
   );
   return {
     // Earlier releases folded a mail before they stored it.

@@ -8,7 +8,9 @@ import {
   inboundLimits,
   type TriageReason,
 } from '@perennial/domain/inbound/rules';
+import { judgeOutage } from '@perennial/domain/inbound/urgency/judge';
 import { mailMessages } from '@perennial/messages/mail';
+import { type Text, toField } from '@perennial/messages/message';
 import { sha256 } from '@perennial/store/core/hash';
 import type { InboundResult } from '@perennial/store/inbound/port';
 import type { Delivery } from '@perennial/store/ports';
@@ -20,25 +22,35 @@ import { escalate } from './escalate.ts';
 import { answersOtherMail, withoutForeignText } from './foreign-text.ts';
 import { newContentOf } from './new-content.ts';
 import type { ReplyAudience } from './staff-audience.ts';
-import { noteStaffMail, postStaffReply } from './staff-message.ts';
+import { addNote, noteStaffMail, postStaffReply } from './staff-message.ts';
 import { followUpStaffReply } from './staff-receipt.ts';
 import { statusText, ticketStatuses } from './status.ts';
 import { findThread } from './thread.ts';
-import { appendTo, openFrom } from './to-ticket.ts';
+import { appendTo, openFrom, type Shown } from './to-ticket.ts';
 import { answerTriagePage } from './triage-page-reply.ts';
-import { urgencyOf } from './urgency.ts';
+import { urgencyFlags, urgencyOf } from './urgency.ts';
 
 type Done = InboundResult & { answers?: Delivery[]; posted?: ReplyAudience };
 
-const outcomes = { open: 'opened', append: 'appended', status: 'answered', converse: 'answered' } as const;
+const outcomes = {
+  open: 'opened',
+  append: 'appended',
+  note: 'appended',
+  status: 'answered',
+  converse: 'answered',
+} as const;
 
 export const toTriage = (
   { receivedAt, triage }: InboundMessage,
   reason: TriageReason,
-  detail?: string,
+  detail?: Text,
 ): InboundResult => ({
   outcome: 'triage',
-  triage: { reason, dueAt: triage?.dueAt ?? receivedAt + inboundLimits.triageMs, ...(detail && { detail }) },
+  triage: {
+    reason,
+    dueAt: triage?.dueAt ?? receivedAt + inboundLimits.triageMs,
+    ...(detail && toField('detail', detail)),
+  },
 });
 
 const isFlood = async (
@@ -70,7 +82,7 @@ const fromStaff = async (
   return posted ? { ...appended, posted } : { ...toTriage(message, 'fromStaff'), ticket: ticket.no };
 };
 
-const carryOut = async (deps: InboundDeps, message: InboundMessage, decision: Decision): Promise<Done> => {
+const carryOut = async (deps: InboundDeps, message: Shown, decision: Decision): Promise<Done> => {
   const { store, now } = deps;
   if (decision.action === 'staff') return fromStaff(deps, message, decision);
   const { sender } = decision;
@@ -97,6 +109,17 @@ const carryOut = async (deps: InboundDeps, message: InboundMessage, decision: De
       return { outcome, ticket: await openFrom(deps, message, decision, customer) };
     case 'append':
       return { outcome, ticket: await appendTo(deps, message, decision, to.locale) };
+    case 'note': {
+      const { ticket, press } = decision;
+      const text = mailMessages(to.locale)(`inbound.pressed.${press.kind}`, {
+        name: decision.sender.name,
+        sign: '',
+        subject: message.subject ?? '',
+        ...press,
+      });
+      await addNote(deps, message, ticket, { text, attachments: [] }, to.locale);
+      return { outcome, ticket: ticket.no };
+    }
     case 'status': {
       const statuses = await ticketStatuses(store, readerScope(message, decision.sender), decision.no);
       const no = decision.no && statuses[0]?.no;
@@ -120,7 +143,7 @@ const handle = async (deps: InboundDeps, stored: InboundMessage): Promise<Inboun
   const content = await newContentOf(deps.store, own, thread.tickets);
   const whole = { ...stored, ...urgencyOf(stored, content, thread) };
   const folded = { ...whole, text: content.text, quoted: content.quoted };
-  const shown = { ...folded, subject: own.subject, cc: own.cc };
+  const shown = { ...folded, subject: own.subject, cc: own.cc, withheld: own.withheld };
   const decision = decide(shown, thread, content, deps.converse !== undefined);
   const {
     answers = [],
@@ -128,7 +151,7 @@ const handle = async (deps: InboundDeps, stored: InboundMessage): Promise<Inboun
     ...result
   } = await carryOut(deps, shown, decision).catch((e: unknown): Done => {
     if (!isRefusal(e)) throw e;
-    return toTriage(folded, 'refused', e.message);
+    return toTriage(folded, 'refused', e.text);
   });
   // A message that may still be adopted into another ticket keeps its text and quote. A call has only the agent's text.
   const isOnTicket = result.outcome === 'opened' || result.outcome === 'appended';
@@ -142,12 +165,23 @@ const handle = async (deps: InboundDeps, stored: InboundMessage): Promise<Inboun
   );
 };
 
+const review = async (deps: InboundDeps, stored: InboundMessage, ticket: string): Promise<InboundMessage> => {
+  const message = { ...stored, ...urgencyFlags[judgeOutage(stored.text)] };
+  const result = { outcome: 'appended', ticket } as const;
+  const { notices, ...escalation } = await escalate(deps, { ...message, ...result });
+  return deps.store.inbound.finish(message, { ...result, ...escalation }, notices);
+};
+
 /** @throws if the store or Temporal is unavailable. The message then stays queued. */
 export const processInbound = async (deps: InboundDeps, stored: InboundMessage): Promise<InboundMessage> => {
   if (stored.bounce && !stored.adoption) {
     const ticket = await recordBounce(deps, stored);
-    return deps.store.inbound.finish(stored, { outcome: 'bounce', ...(ticket && { ticket }) });
+    return deps.store.inbound.finish(stored, {
+      outcome: stored.bounce.isOver ? 'ignored' : 'bounce',
+      ...(ticket && { ticket }),
+    });
   }
+  if (stored.intent?.kind === 'review') return review(deps, stored, stored.intent.ticket);
   return handle(deps, stored).catch((e: unknown) => {
     // Another reply has just opened the follow-up, which this one now joins.
     if (e instanceof DomainError && e.code === 'idempotency.conflict') return handle(deps, stored);

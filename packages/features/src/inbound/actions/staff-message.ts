@@ -15,17 +15,18 @@ import { bodyOf } from './body.ts';
 import { vendorScope } from './deps.ts';
 import { audienceOf, type ReplyAudience } from './staff-audience.ts';
 
-/** The note's author is the agent who adopted the message, or else Perennial. */
+/** The note's author is the agent who adopted the message, or else Perennial. `key` sets several notes on one message apart. */
 export const addNote = async (
   deps: UseCaseDeps,
   message: InboundMessage,
   ticket: TicketRecord,
   note: Pick<InboundMessage, 'text' | 'attachments'>,
   locale: Locale,
+  key = 'note',
 ): Promise<void> => {
   await giveCommand(deps, ticket, {
     name: 'updates',
-    id: `inbound-note:${message.id}`,
+    id: `inbound-${key}:${message.id}`,
     actor: message.adoption?.by ?? systemActor,
     receivedAt: deps.now(),
     requestId: vendorScope(message).requestId,

@@ -1,5 +1,7 @@
 /** Finds who sent a message, and the ticket that it continues. */
+import { splitQuotes } from '@perennial/channels/email/quotes';
 import { addressKey } from '@perennial/domain/inbound/address';
+import { type ButtonPress, buttonPressOf } from '@perennial/domain/inbound/meaning';
 import { ticketNumbersIn } from '@perennial/domain/inbound/read-text';
 import type { InboundMessage, Sender } from '@perennial/domain/inbound/rules';
 import { bareSubject, isReplySubject, ticketsMeantBy } from '@perennial/domain/inbound/subject';
@@ -19,6 +21,8 @@ export type Thread = Known & {
   foreign?: string | undefined;
   /** It answers a mail of ours that was about no ticket. */
   isOtherMail?: boolean;
+  /** Set if a mail program wrote it at the press of a button. */
+  press?: ButtonPress | undefined;
   /** Open tickets that it may belong to. */
   similar: string[];
 };
@@ -71,7 +75,11 @@ const sendersOf = async (
   if (given && channel !== 'email') return { senders: [given], isStaff: false };
   const known = await store.senders.find(tenant, channel, from.address);
   // Adopting a colleague's mail does not make it the customer's.
-  return given ? { ...known, senders: [given] } : known;
+  if (given) return { ...known, senders: [given] };
+  const isNew = known.senders.length === 0 && !known.isStaff && !known.isFormerStaff;
+  return isNew && channel === 'email' && from.verified
+    ? { ...known, senders: await store.senders.byDomain(tenant, from) }
+    : known;
 };
 
 /** A ticket's requester and CC get its mail, so they may answer even if no register lists them. */
@@ -121,13 +129,16 @@ const bySubject = async (
   return { tickets: [], similar: similar.slice(0, maxNumbers).map(({ no }) => no) };
 };
 
-export const findThread = async (deps: InboundDeps, message: InboundMessage): Promise<Thread> => {
+export const findThread = async (deps: InboundDeps, given: InboundMessage): Promise<Thread> => {
   const { store } = deps;
+  const press = given.adoption ? undefined : buttonPressOf(given, splitQuotes(given.text).own);
+  const message = press?.kind === 'recall' ? { ...given, subject: `Re: ${press.subject}` } : given;
   const known = await sendersOf(deps, message);
   const { senders, isStaff, isFormerStaff } = known;
   const numbers = await candidates(deps, message);
   const thread: Thread = {
     ...known,
+    press,
     sender: senders.length === 1 ? senders[0] : undefined,
     tickets: [],
     named: numbers[0],

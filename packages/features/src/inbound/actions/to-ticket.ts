@@ -16,6 +16,7 @@ import { giveCommand } from '../../ticket/actions/give-command.ts';
 import { type OpenRequest, openTicket } from '../../ticket/actions/open-ticket.ts';
 import { withoutRemovedCc } from '../../ticket/queries/removed-cc.ts';
 import { bodyOf } from './body.ts';
+import { ccLeftOut, ccOf } from './copies.ts';
 import type { Decision } from './decide.ts';
 import { type InboundDeps, recorderOf, senderScope } from './deps.ts';
 import { inferContext } from './infer-context.ts';
@@ -23,18 +24,8 @@ import { raisingToP1 } from './outage.ts';
 import { addNote, noteForward, noteStaffMail } from './staff-message.ts';
 import { followUpKey } from './thread.ts';
 
-const emailAddress = /^[^\s@<>,;"]+@[^\s@<>,;"]+$/;
-
-/** Only a verified sender can add readers: anybody could forge a message with their own address in CC. */
-const ccOf = (
-  { from, cc = [] }: InboundMessage,
-  requester: string | undefined,
-  ...more: (string | undefined)[]
-): string[] => {
-  const all = [...more, ...(from.verified ? cc : [])].flatMap((one) => one?.toLowerCase() ?? []);
-  const others = all.filter((one) => emailAddress.test(one) && one !== requester?.toLowerCase());
-  return [...new Set(others)].sort().slice(0, listLimits.cc);
-};
+/** A message as its ticket may show it. `withheld`: quoted lines that only staff may read. */
+export type Shown = InboundMessage & { withheld?: string | undefined };
 
 /** An agent who has spoken to the caller vouches for them. */
 const trustOf = (message: InboundMessage): Pick<Inbound, 'unverified' | 'replyTo'> => {
@@ -74,7 +65,9 @@ const open = async (
   const title = adoption?.title ?? (bareSubject(subject) || text.trim().split('\n')[0]);
   // Without an earlier ticket, `quoted` is a chat's transcript or a diagnosis.
   const whole = followUp ? message : { ...message, text: `${text}\n\n${message.quoted ?? ''}` };
-  const cc = await withoutRemovedCc(store, followUp, ccOf(message, sender.email));
+  const cc = (
+    await withoutRemovedCc(store, followUp, await ccOf(store, message, sender, sender.email))
+  ).sort();
   const request: OpenRequest = {
     type: 'incident',
     title: shorten(oneLine(title || t('inbound.noSubject')), subject || adoption?.title ? 200 : 80),
@@ -105,9 +98,27 @@ const open = async (
   return (await openTicket(deps, scope, request, receivedAt, key)).record;
 };
 
+/** Tells staff what the ticket does not show of the message. */
+const noteOmissions = async (
+  deps: InboundDeps,
+  message: Shown,
+  ticket: TicketRecord,
+  locale: Locale,
+): Promise<void> => {
+  const t = mailMessages(locale);
+  const count = ccLeftOut(message, ticket);
+  const text = [
+    count > 0 && t('inbound.ccLeftOut', { count, max: listLimits.cc }),
+    message.withheld && t('inbound.withheld', { text: message.withheld }),
+  ]
+    .filter(Boolean)
+    .join('\n\n');
+  if (text) await addNote(deps, message, ticket, { text, attachments: [] }, locale, 'omissions');
+};
+
 export const openFrom = async (
   deps: InboundDeps,
-  message: InboundMessage,
+  message: Shown,
   opening: Opening,
   customer: Customer,
 ): Promise<string> => {
@@ -122,6 +133,7 @@ export const openFrom = async (
   if (staff && (description === undefined || message.attachments.length > 0))
     await noteStaffMail(deps, message, ticket, staff);
   await noteForward(deps, message, ticket, locale);
+  await noteOmissions(deps, shown, ticket, locale);
   if (similar.length > 0) {
     const text = mailMessages(locale)('inbound.similar', { numbers: similar.join(', ') });
     await addNote(deps, message, ticket, { text, attachments: [] }, locale);
@@ -131,7 +143,7 @@ export const openFrom = async (
 
 export const appendTo = async (
   deps: InboundDeps,
-  message: InboundMessage,
+  message: Shown,
   { sender, ticket, subject: newSubject, onlyThanks }: Extract<Decision, { action: 'append' }>,
   locale: Locale,
 ): Promise<string> => {
@@ -141,8 +153,7 @@ export const appendTo = async (
   const text =
     bodyOf(message, locale) ||
     (attachments.length > 0 ? '' : subject.trim() || mailMessages(locale)('inbound.noSubject'));
-  // The sender gets the answers too, at their registered address.
-  const cc = ccOf(message, ticket.requester.email, channel === 'email' ? sender.email : undefined);
+  const cc = await ccOf(deps.store, message, sender, ticket.requester.email);
   const inbound: Inbound = {
     id,
     via: channel,
@@ -164,5 +175,6 @@ export const appendTo = async (
       : { ...head, name: 'messages', body },
   );
   await noteForward(deps, message, after, locale);
+  await noteOmissions(deps, message, after, locale);
   return ticket.no;
 };

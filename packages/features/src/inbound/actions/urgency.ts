@@ -1,9 +1,8 @@
 /** Judges only what a message adds: its old subject and its quote may describe an outage that is known, or long over. */
 
-import { quotedLines } from '@perennial/channels/email/quotes';
+import { splitQuotes } from '@perennial/channels/email/quotes';
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
-import { judgeOutage } from '@perennial/domain/inbound/urgency/judge';
-import { withoutQuotes } from './foreign-text.ts';
+import { judgeReply } from '@perennial/domain/inbound/urgency/judge';
 import type { NewContent } from './new-content.ts';
 import type { Thread } from './thread.ts';
 
@@ -12,20 +11,14 @@ const ownWords = (
   { subject, added }: NewContent,
   { tickets, isOtherMail }: Thread,
 ): string => {
-  // A quoted report lists past outages.
-  if (isOtherMail) return withoutQuotes(added);
-  // An absence reply repeats our subject, and a stranger's reply was not compared with the ticket.
-  if (
-    message.automatic === 'auto-reply' ||
-    (message.thread !== undefined && tickets.length === 0 && !message.adoption)
-  ) {
-    const lines = added.split('\n');
-    const isQuoted = quotedLines(lines);
-    return lines.filter((_, at) => !isQuoted[at]).join('\n');
-  }
+  // A quoted report lists past outages, an absence reply repeats our subject, and a stranger's reply was not compared with the ticket.
+  const isStrangers = message.thread !== undefined && tickets.length === 0 && !message.adoption;
+  if (isOtherMail || message.automatic === 'auto-reply' || isStrangers) return splitQuotes(added).own;
   const withoutTitles = tickets.reduce((rest, { title }) => rest.replace(title, ''), subject);
   return [withoutTitles, added, message.forwardedBy?.remark].join('\n');
 };
+
+export const urgencyFlags = { outage: { emergency: true }, unsure: { unsure: true }, none: {} } as const;
 
 export const urgencyOf = (
   message: InboundMessage,
@@ -33,9 +26,10 @@ export const urgencyOf = (
   thread: Thread,
 ): Pick<InboundMessage, 'emergency' | 'unsure'> => {
   const { automatic, staffReply, confirmsOutage } = message;
-  if (automatic === 'loop' || staffReply) return {};
-  const verdict = confirmsOutage ? 'outage' : judgeOutage(ownWords(message, content, thread));
+  if (automatic === 'loop' || staffReply || thread.press) return {};
+  const verdict = confirmsOutage
+    ? 'outage'
+    : judgeReply(ownWords(message, content, thread), thread.tickets.at(-1));
   // A stranger's newsletter waits in triage, but a doubt about it wakes nobody.
-  if (verdict === 'none' || (verdict === 'unsure' && automatic === 'bulk' && !thread.sender)) return {};
-  return verdict === 'outage' ? { emergency: true } : { unsure: true };
+  return verdict === 'unsure' && automatic === 'bulk' && !thread.sender ? {} : urgencyFlags[verdict];
 };

@@ -71,8 +71,13 @@ test('reports of one site’s outage are linked and page once; another site’s,
     expect(numbers).toContain((await store.tickets.get(scopeOf('lead'), no)).record.links[0]);
   expect(await pagings(await report({ address: 'zhao@bohai.example' }))).toHaveLength(1);
   clock.now += 3 * hour;
-  expect(await pagings(await report({ verified: false }))).toHaveLength(1);
+  const unverified = await report({ verified: false });
+  expect(await pagings(unverified)).toHaveLength(1);
   expect(await pagings(await report()), 'a forged report does not silence a real one').toHaveLength(1);
+
+  const [paged] = await waiting();
+  await box.li.post(`/inbound/${paged}/dismiss`, { reason: 'no outage' });
+  expect([await waiting(), (await pagings(unverified))[0].ended.by]).toEqual([[], 'li.wei']);
 });
 
 test('a doubtful mail opens a ticket, asks a person at once, and pages if nobody looks', async () => {

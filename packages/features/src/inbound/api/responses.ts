@@ -4,7 +4,7 @@ import {
   inboundOutcomes,
   triageReasons,
 } from '@perennial/domain/inbound/rules';
-import { instant, model } from '@perennial/service-kit/response';
+import { codeFields, instant, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 
 const file = z.object({ sha256: z.string(), name: z.string(), type: z.string(), bytes: z.number() });
@@ -43,6 +43,7 @@ export const inboundSchema = model('InboundMessage', {
     .object({
       reason: z.enum(triageReasons),
       detail: z.string().optional(),
+      ...codeFields('detail'),
       dueAt: instant,
       handled: z.object({ by: z.string(), at: instant, note: z.string().optional() }).optional(),
     })

@@ -1,13 +1,17 @@
 /** The triage inbox, the log of inbound messages, and the senders that agents have linked. */
+
 import { notFound } from '@perennial/domain/errors';
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import { adoptBody, dismissBody, inboundQuery } from '@perennial/domain/inbound/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { shorten } from '@perennial/domain/text/rules';
+import { localizeFindings } from '@perennial/messages/findings';
 import { msg } from '@perennial/messages/message';
+import { localeOf, surfaceOf } from '@perennial/service-kit/language';
 import { needReason } from '@perennial/service-kit/reason';
 import { list, page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
+import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { adoptInbound } from '../actions/adopt.ts';
@@ -15,6 +19,11 @@ import { confirmReview, dismissInbound } from '../actions/escalate.ts';
 import { inboundSchema, inboundSummarySchema, senderLinkSchema } from './responses.ts';
 
 const tag = 'Inbound messages';
+
+const inLanguage = (c: Context, message: InboundMessage): InboundMessage => ({
+  ...message,
+  ...localizeFindings({ triage: message.triage }, localeOf(c), surfaceOf(c)),
+});
 
 export const inboundRoutes: Routes = (app, deps) => {
   const { store } = deps;
@@ -33,7 +42,9 @@ export const inboundRoutes: Routes = (app, deps) => {
     response: page(inboundSchema),
     handle: async (c, { readQuery, respond }) => {
       const found = await store.inbound.list(c.var.scope, readQuery());
-      const items = found.items.map(({ quoted: _, ...one }) => ({ ...one, text: shorten(one.text, 200) }));
+      const items = found.items.map(({ quoted: _, ...one }) =>
+        inLanguage(c, { ...one, text: shorten(one.text, 200) }),
+      );
       return respond({ ...found, items });
     },
   });
@@ -62,7 +73,7 @@ export const inboundRoutes: Routes = (app, deps) => {
     response: inboundSchema,
     handle: async (c, { respond }) => {
       const message = await find(c.var.scope, c.req.param('id'));
-      return respond(message);
+      return respond(inLanguage(c, message));
     },
   });
   route(app, {

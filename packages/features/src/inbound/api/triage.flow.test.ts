@@ -183,9 +183,14 @@ test.each([
       references,
     });
     const { ticket } = (await adopt(held, { customer: 'bohai' })).json;
-    const shown = JSON.stringify([await box.ticket(ticket), await box.timeline(ticket)]);
-    expect(shown).toContain('a new question');
+    const read = async (part) => (await box.bohai.get(`/tickets/${ticket}${part}`)).text;
+    const shown = [await read(''), await read('/timeline')].join();
+    expect(shown).toContain(ticket);
     expect(shown).not.toContain('secret');
+    // The quoted lines may be the sender's, so staff read them.
+    const all = JSON.stringify([await box.ticket(ticket), await box.timeline(ticket)]);
+    expect(all).toContain('a new question');
+    expect(all).toContain('secret title');
   },
 );
 

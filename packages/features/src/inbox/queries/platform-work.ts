@@ -129,16 +129,25 @@ const articles: Source = async ({ store, scope, customer, through, locale }) =>
   }));
 
 const messages: Source = async ({ store, scope, customer, locale }) =>
-  (customer ? [] : await store.inboxReads.messages(scope.tenant)).map(({ no, subject, text, dueAt }) => ({
-    ...platformEntry(
-      'message',
-      { no, title: oneLine(subject || text || lookupMessages(locale)('message'), 120) },
-      locale,
-    ),
-    action: 'triage',
-    permission: 'inbound.triage',
-    dueAt,
-  }));
+  (customer ? [] : await store.inboxReads.messages(scope.tenant)).map(
+    ({ no, subject, text, dueAt, reason }) => ({
+      ...platformEntry(
+        'message',
+        {
+          no,
+          title: oneLine(
+            (reason === 'maybeOutage' ? `${subject ?? ''} ${text}` : subject || text) ||
+              lookupMessages(locale)('message'),
+            120,
+          ),
+        },
+        locale,
+      ),
+      action: reason === 'maybeOutage' ? 'judge' : 'triage',
+      permission: 'inbound.triage',
+      dueAt,
+    }),
+  );
 
 const notices: Source = async (query) =>
   (query.customer ? await query.store.inboxReads.notices(query) : []).map((notice) => ({

@@ -54,7 +54,12 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
       scope.customer === undefined && {
         $or: [{ assignee: { $nin: await colleagues() } }, { state: 'approving' }],
       };
-    return ticketHeads({ ...ofSiteContact(scope), ...open, ...mine });
+    const closed = { ...within(query), state: 'closed', 'record.undelivered.since': { $exists: true } };
+    const wanted = scope.customer === undefined ? [open, closed] : [open];
+    return ticketHeads({
+      tenant: scope.tenant,
+      $and: [{ $or: wanted }, { ...ofSiteContact(scope), ...mine }],
+    });
   },
 
   /** The sites that wait for a person's report. */
@@ -193,11 +198,12 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
   messages: (tenant: string) =>
     rows.inbound
       .find({ tenant, state: 'triage' })
-      .project<{ no: string; subject?: string; text: string; dueAt: number }>({
+      .project<{ no: string; subject?: string; text: string; dueAt: number; reason: string }>({
         no: '$message.id',
         subject: '$message.subject',
         text: { $substrCP: ['$message.text', 0, 120] },
         dueAt: '$message.triage.dueAt',
+        reason: '$message.triage.reason',
       })
       .toArray(),
 

@@ -18,6 +18,7 @@ const fields = [
   'assignee',
   'pendingApproval',
   'unreadSince',
+  'undelivered',
   'hold',
   'requester',
   'replyTo',
@@ -55,7 +56,7 @@ export const ticketHeadReader = (rows: Collections) => {
     const exchanges = await exchangesOf(found[0]?.tenant ?? '', found);
     return found.map(({ key, ...head }) => ({ ...key, value: { ...head, ...exchanges.get(head.no) } }));
   });
-  return async ($match: { tenant: string }): Promise<TicketHead[]> => {
+  return async ($match: { tenant: string; $and: object[] }): Promise<TicketHead[]> => {
     const [found] = await rows.tickets
       .aggregate<{ keys: Version[] }>([{ $match }, { $group: { _id: null, keys: { $push: version } } }])
       .toArray();

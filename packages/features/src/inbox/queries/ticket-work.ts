@@ -11,6 +11,7 @@ import type { TicketHead } from './ticket-heads.ts';
 const staffTasks = (ticket: TicketHead, turn: TicketTurn): Task[] => {
   const { state, assignee: owner, pendingApproval, lastWriter } = ticket;
   const permission = 'command:updates';
+  if (ticket.undelivered) return [{ owner, permission, action: 'resend', dueAt: ticket.dueAt ?? undefined }];
   if (state === 'resolved')
     return turn === 'customer' ? [] : [{ owner, permission, action: turn === 'reply' ? 'reply' : 'close' }];
   const dueAt = ticket.dueAt ?? undefined;
@@ -32,10 +33,10 @@ type Sides = { staff: Work[]; customer: Work | undefined };
 
 const sidesOf = (ticket: TicketHead, locale: Locale): Sides => {
   const { level, state, lastSeq, lastCustomerSeq } = ticket;
-  const turn = turnOf(ticket, ticket.lastWriter);
+  const turn = turnOf(ticket);
   const entry = { ...platformEntry('ticket', { ...ticket, site: knownSite(ticket) }, locale), turn, lastSeq };
   // A new level or a customer's message makes it another item, which nobody has snoozed.
-  const part = lastCustomerSeq ? `${level}.${lastCustomerSeq}` : level;
+  const part = [level, lastCustomerSeq, ticket.undelivered?.since].filter(Boolean).join('.');
   const action = customerAction(ticket, turn);
   return {
     staff: staffTasks(ticket, turn).map((task) => ({

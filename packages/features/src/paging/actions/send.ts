@@ -36,10 +36,12 @@ const textOf = async (
   const takesReply = channel === 'email' && person.canReplyByMail;
   if (!ticket) return triagePageText(paging.title, link, locale, takesReply);
   const scope = vendorOf({ tenant: paging.tenant, requestId: `paging/${paging.id}` });
-  const [customer, module] = await Promise.all([
+  const [customer, module, reopenings] = await Promise.all([
     store.registers.get(scope, 'customers', ticket.customer),
     store.registers.get(scope, 'modules', ticket.module),
+    store.tickets.eventsOf(scope, [ticket.no], ['reopened']),
   ]);
+  const reopening = reopenings.get(ticket.no)?.find(({ seq }) => paging.id === `${ticket.no}-${seq}`);
   const view = {
     ticket,
     locale,
@@ -48,7 +50,7 @@ const textOf = async (
     customerName: customer?.name ?? ticket.customer,
     nameOf: () => module && localName(module, locale),
   };
-  return ticketPageText(paging.title, view, takesReply);
+  return ticketPageText(paging.title, view, takesReply, reopening?.reason);
 };
 
 /** Does not go through the delivery queue, except by email: a page must not wait behind a backlog, or be retried for days. */

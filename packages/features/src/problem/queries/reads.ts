@@ -55,6 +55,18 @@ export const problemReads = ({ rows }: StoreContext) => {
     incidentsOf: ({ tenant, incidents: linked }: Problem): Promise<Incident[]> =>
       incidents({ _id: { $in: linked.map(({ no }) => ticketKey(tenant, no)) } }),
 
+    /** Its tickets that were cancelled, or taken for an outage and lowered, before anybody worked on them. */
+    falseAlarmsOf: ({ tenant, incidents: linked }: Problem): Promise<Incident[]> =>
+      incidents({
+        '_id': { $in: linked.map(({ no }) => ticketKey(tenant, no)) },
+        'record.milestones.respondedAt': { $exists: false },
+        'record.milestones.workaroundAt': { $exists: false },
+        '$or': [
+          { state: 'cancelled' },
+          { 'record.level': { $ne: 'P1' }, 'record.guesses.outage': /^corrected/ },
+        ],
+      }),
+
     /** Whether the site opened any ticket in the period. */
     async hasTickets(tenant: string, site: string, { from, to }: Span): Promise<boolean> {
       const filter = {

@@ -1,7 +1,9 @@
 /** Imports one batch of tickets. A bad ticket is reported and does not stop the others. */
+
 import type { TicketInput } from '@perennial/definitions/ticket/contract';
 import { DomainError, type FieldFault, invalid, invalidField } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { writerOf } from '@perennial/domain/ticket/turn/rules';
 import { ownSource } from '@perennial/domain/ticket-import/export';
 import {
   type ExchangeTicket,
@@ -167,7 +169,8 @@ export const importTickets = async (
         }),
       },
     );
-    const record = { ...first, seq: events.length };
+    const lastWriter = events.flatMap((event) => writerOf(event) ?? []).at(-1) ?? 'nobody';
+    const record = { ...first, seq: events.length, lastWriter };
     const start: TicketInput | undefined = service && { record, terms: service.terms };
     const { source, id } = ticket;
     return {

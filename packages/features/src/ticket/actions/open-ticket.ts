@@ -27,8 +27,10 @@ import { askOverdraw } from '../../entitlement/actions/ask-overdraw.ts';
 import { exhausted } from '../../entitlement/actions/exhausted.ts';
 import { withRequestType } from './custom-fields.ts';
 import { gatherContext, placeOf } from './gather-context.ts';
+import { withNamedPlace } from './named-place.ts';
 import { provenanceOf } from './provenance.ts';
 import { clockStart } from './reported-at.ts';
+import { withReportedOutage } from './reported-outage.ts';
 import { nearestContract, uncoveredNotices } from './uncovered.ts';
 
 /** The contract's terms for this module and the customer's tier at this time. */
@@ -83,13 +85,13 @@ export type OpenRequest = OpenTicket &
 export const openTicket = async (
   deps: UseCaseDeps,
   scope: Scope,
-  request: OpenRequest,
+  given: OpenRequest,
   receivedAt: number,
   key?: string,
 ): Promise<{ record: TicketRecord; repeated: boolean; entitlement?: TicketEntitlement }> => {
   const { store } = deps;
   // Without the sources, so that a request that an earlier release began has the same hash.
-  const { sources: _sources, ...asked } = request;
+  const { sources: _sources, ...asked } = given;
   const hash = bodyHash(asked);
   const first = key === undefined ? undefined : await store.tickets.findRequest(scope, key);
   const conflict = () => new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
@@ -100,6 +102,7 @@ export const openTicket = async (
     return { record: known.record, repeated: true, ...(entitlement ? { entitlement } : {}) };
   }
 
+  const request = withReportedOutage(await withNamedPlace(store, scope, given), receivedAt);
   const { reportedAt, unknown: _unknown, ...content } = request;
   const openedAt = request.refiledFrom && reportedAt ? reportedAt : clockStart(scope, reportedAt, receivedAt);
   const place = await placeOf(store, scope, request);

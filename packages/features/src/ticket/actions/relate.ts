@@ -1,6 +1,6 @@
 /** Commands that change two tickets. Each half is idempotent, so repeating the command completes an interrupted one. */
 
-import { DomainError, invalidField, isRefusal } from '@perennial/domain/errors';
+import { invalidField, isRefusal } from '@perennial/domain/errors';
 import { contactsToNotify } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope, Envelope } from '@perennial/domain/ticket/commands/rules';
@@ -9,6 +9,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isUnresolved, listLimits } from '@perennial/domain/ticket/rules';
 import { msg } from '@perennial/messages/message';
 import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
+import { mergeKey } from '@perennial/store/ticket/claim-merge';
 import type { UseCaseDeps } from '../../deps.ts';
 import { withoutRemovedCc } from '../queries/removed-cc.ts';
 import { earlierClocks } from './earlier-clocks.ts';
@@ -57,17 +58,14 @@ export const linkTickets = async (
   return after;
 };
 
-/** Two merges in opposite directions would end both tickets, so the pair is claimed for one direction first. */
+/** Merges that form a circle would end all its tickets, so each is claimed first. */
 const endDuplicate = async (deps: Deps, scope: Scope, source: TicketRecord, envelope: Envelope<'merge'>) => {
   const { tickets } = deps.store;
   const [{ no }, { into }] = [source, envelope.body];
-  const claim = [scope, `merge/${[no, into].sort().join('/')}`, into] as const;
-  await tickets.claimKey(...claim, no).catch((e: unknown) => {
-    const isTaken = e instanceof DomainError && e.code === 'idempotency.conflict';
-    throw isTaken ? invalidField('/into', 'merging', msg('ticket.mergeOpposite', { no, into })) : e;
-  });
+  if (!(await tickets.claimMerge(scope, no, into)))
+    throw invalidField('/into', 'merging', msg('ticket.mergeOpposite', { no, into }));
   return giveCommand(deps, source, envelope).catch(async (e: unknown) => {
-    if (isRefusal(e)) await tickets.releaseKey(...claim);
+    if (isRefusal(e)) await tickets.releaseKey(scope, mergeKey(no, into), into);
     throw e;
   });
 };
@@ -79,24 +77,14 @@ const siteSubscribers = async ({ store }: Deps, scope: Scope, ticket: TicketReco
       register === 'sites' && subscribed && email ? email.toLowerCase() : [],
   );
 
-/** Returns the merged ticket. Its requester gets the target's mail from now on. */
-export const mergeTickets = async (
+/** Returns the ticket that has taken over. If the target was merged meanwhile, that is the one which it went into. */
+const absorb = async (
   deps: Deps,
   scope: Scope,
-  source: TicketRecord,
+  merged: TicketRecord,
+  target: TicketRecord,
   envelope: Envelope<'merge'>,
 ): Promise<TicketRecord> => {
-  const { into } = envelope.body;
-  const { record: target } = await otherTicket(deps, scope, source, into, '/into');
-  if (target.customer !== source.customer)
-    throw invalidField('/into', 'otherCustomer', msg('ticket.mergeOtherCustomer', { no: into }));
-  const isRepeat = source.merged?.into === into;
-  if (!isRepeat && !isUnresolved(target))
-    throw invalidField('/into', 'ended', msg('ticket.mergeEnded', { no: into }));
-  const isUnreported = target.run !== undefined || target.uncovered || target.contract.id === '';
-  if (!isRepeat && isUnreported && source.clocks.some(({ kind }) => kind === 'sla'))
-    throw invalidField('/into', 'noSla', msg('ticket.mergeWithoutSla', { no: source.no, into }));
-  const merged = isRepeat ? source : await endDuplicate(deps, scope, source, envelope);
   const { no, title, tags = [], watchers = [], cc = [], requester, level, openedAt } = merged;
   const isSameSite = merged.site === target.site && sourceOf(target, 'site') !== 'unknown';
   const subscribers = isSameSite ? [] : await siteSubscribers(deps, scope, merged);
@@ -120,6 +108,28 @@ export const mergeTickets = async (
       sla: { level, openedAt, clocks: await earlierClocks(deps, running, target) },
     },
   });
-  await moveWork(deps, merged, absorbed, envelope);
+  const next = absorbed.merged && (await deps.store.tickets.get(scope, absorbed.merged.into));
+  return next ? absorb(deps, scope, merged, next.record, envelope) : absorbed;
+};
+
+/** Returns the merged ticket. Its requester gets the target's mail from now on. */
+export const mergeTickets = async (
+  deps: Deps,
+  scope: Scope,
+  source: TicketRecord,
+  envelope: Envelope<'merge'>,
+): Promise<TicketRecord> => {
+  const { into } = envelope.body;
+  const { record: target } = await otherTicket(deps, scope, source, into, '/into');
+  if (target.customer !== source.customer)
+    throw invalidField('/into', 'otherCustomer', msg('ticket.mergeOtherCustomer', { no: into }));
+  const isRepeat = source.merged?.into === into;
+  if (!isRepeat && !isUnresolved(target))
+    throw invalidField('/into', 'ended', msg('ticket.mergeEnded', { no: into }));
+  const isUnreported = target.run !== undefined || target.uncovered || target.contract.id === '';
+  if (!isRepeat && isUnreported && source.clocks.some(({ kind }) => kind === 'sla'))
+    throw invalidField('/into', 'noSla', msg('ticket.mergeWithoutSla', { no: source.no, into }));
+  const merged = isRepeat ? source : await endDuplicate(deps, scope, source, envelope);
+  await moveWork(deps, merged, await absorb(deps, scope, merged, target, envelope), envelope);
   return merged;
 };

@@ -6,6 +6,7 @@ import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { requestKeyDays } from '@perennial/store/core/expiry';
 import type { Routes } from '../../api-deps.ts';
+import { reviewWords } from '../../inbound/actions/review.ts';
 import { checkCaller, checkOwnFix } from './check-caller.ts';
 import { findTicket } from './find.ts';
 import { postedOf } from './posted.ts';
@@ -37,6 +38,7 @@ const summaries: Record<PostedCommand, string> = {
   'verify': 'Record verification results',
   'rollback': 'Confirm that a failed fix was rolled back',
   'accept': 'Accept the solution as the customer',
+  'rate': 'Rate a ticket that was accepted or closed, or correct its rating',
   'close': 'Close a resolved ticket',
   'reopen': 'Reopen a ticket',
   'cancel': 'Cancel a ticket',
@@ -79,6 +81,12 @@ const commandRoute =
         const prepared = await prepare(store, scope, posted);
         const caller = { scope, receivedAt, key, expectedSeq };
         const after = await sendCommands(deps, caller, record, posted, [prepared]);
+        if (prepared.name === 'messages')
+          await reviewWords(deps, scope, after, {
+            id: key ?? scope.requestId,
+            text: prepared.body.text,
+            receivedAt,
+          });
         return respond(await viewAfterCommand(deps, scope, after));
       },
     });

@@ -26,6 +26,7 @@ export const ticketFilters = z.strictObject({
   site: placeFilter.optional(),
   module: placeFilter.optional(),
   assignee: assigneeFilter.optional(),
+  requester: z.email().max(254).optional().describe('The requester’s email address'),
   tag: tag.optional(),
   requestType: requestTypeNumber.optional(),
   field: fieldFilter.optional(),

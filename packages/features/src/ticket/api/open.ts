@@ -1,9 +1,11 @@
+import { isAgent } from '@perennial/domain/ticket/access';
 import { openTicket as openTicketBody } from '@perennial/domain/ticket/schema';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { requestKeyDays } from '@perennial/store/core/expiry';
 import type { Routes } from '../../api-deps.ts';
 import { ticketEntitlementView } from '../../entitlement/api/index.ts';
+import { reviewWords } from '../../inbound/actions/review.ts';
 import { openTicket } from '../actions/open-ticket.ts';
 import { ticketDetailSchema } from './responses.ts';
 import { readerOf } from './views/reader.ts';
@@ -29,6 +31,13 @@ export const openRoute: Routes = (app, deps) => {
       const key = idempotencyKey(c);
       const body = await readBody();
       const { record, entitlement } = await openTicket(deps, scope, body, receivedAt, key);
+      // An agent who states the impact has judged the words.
+      if (!isAgent(scope) || body.unknown?.includes('impact'))
+        await reviewWords(deps, scope, record, {
+          id: undefined,
+          text: `${body.title}\n${body.description}`,
+          receivedAt,
+        });
       const late = await deps.store.starts.waitingSince(deps.now() - promptMs);
       c.header('Location', `/v1/tickets/${record.no}`);
       const view = ticketView(record, scope, await readerOf(deps, scope, [record]), deps.urls);

@@ -69,6 +69,8 @@ export const prepare = async (store: Store, scope: Scope, posted: Posted): Promi
         body: await withFiles(store, scope, posted.body),
         ...(await selfAssignment(store, scope)),
       };
+    case 'priority':
+      return { name: posted.name, body: { ...posted.body, isJudged: true } };
     case 'major-incident':
       if (posted.body.incident !== undefined) await checkIncident(store, scope, posted.body.incident);
       return posted;

@@ -141,7 +141,8 @@ test('the customer’s page and the report count the same scores, and none that 
 });
 
 test('an unknown module has its own row and filter until it is corrected', async () => {
-  const open = () => li.open({ ...minor, unknown: ['module'] });
+  const open = () =>
+    li.open({ ...minor, title: 'It is wrong', description: 'Since this morning.', unknown: ['module'] });
   const [first, second] = [await open(), await open()];
   await archive(second);
   const unknown = async () => (await report()).faults.byModule.find(({ key }) => key === '?').count;

@@ -321,6 +321,9 @@ export const ticketSchema = model('Ticket', {
   pendingApproval: pendingApprovalSchema.optional(),
   pendingRollback: z.object({ since: instant, instructions: z.string() }).optional(),
   unreadSince: instant.optional(),
+  undeliveredSince: instant
+    .optional()
+    .describe('A message has not reached the customer, so the ticket does not close by itself. Staff only'),
   escalation: z.object({ step: z.number(), to: z.string().optional() }).optional(),
   rating: z.number().optional(),
   acceptedByStaff: z

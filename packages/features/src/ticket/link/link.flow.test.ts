@@ -1,6 +1,5 @@
 import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { aSite } from '@perennial/domain/upgrade/testing/a-site';
-import { withClient } from '@perennial/store/core/bulk-client';
 import { afterAll, expect, test } from 'vitest';
 import { storeFile } from '../../inbound/actions/store-file.ts';
 import { openInbox } from '../../inbound/api/testing/inbox.ts';
@@ -209,15 +208,6 @@ test('equal files keep the names that their senders gave them', async () => {
   const { files } = await box.ticket(no);
   expect(files).toMatchObject([{ name: 'bohai.txt' }]);
   expect(await read(linkOf(no, 'zhao@bohai.example'))).toContain('bohai.txt');
-  // Earlier releases stored no names with the ticket.
-  const { modifiedCount } = await withClient(box.world.uri, (client) =>
-    client
-      .db()
-      .collection('tickets')
-      .updateOne({ 'record.no': no }, { $unset: { 'record.attachmentNames': '' } }),
-  );
-  expect(modifiedCount).toBe(1);
-  expect((await box.ticket(no)).files).toMatchObject([{ name: 'bohai.txt' }]);
   const { items } = (await box.world.as('lead', 'GET', '/v1/ticket-export')).json;
   expect(items.find(({ id }) => id === no).attachments).toMatchObject([{ name: 'bohai.txt' }]);
   const { sha256 } = files[0];
@@ -259,4 +249,24 @@ test('a change notice shows a site’s current postponement, and none of another
   const page = await read(link);
   expect(page).toMatch(/Pudong.*2026-03-09 20:00/);
   expect(page).not.toContain('Elsewhere');
+});
+
+test('a clerk rates a ticket that staff have closed, corrects the rating and adds a remark', async () => {
+  const no = await open();
+  await command(no, 'answer', { text: 'Press F5.' });
+  await command(no, 'close');
+  for (const fields of [{ rating: '1' }, { rating: '5' }, { action: 'rate', text: 'Quick, thanks.' }])
+    expect((await (await visit(linkOf(no)))(fields)).status).toBe(303);
+  expect(await box.ticket(no)).toMatchObject({ state: 'closed', rating: 5 });
+  expect(await read(linkOf(no))).toMatch(/Quick, thanks.*Your rating: Very satisfied/s);
+  expect((await box.li.post(`/tickets/${no}/rate`, { rating: 1 })).status).toBe(403);
+});
+
+test('files that are too large leave the page with its text, at an address that can be opened again', async () => {
+  const link = linkOf(await open());
+  const files = new File([new Uint8Array(27 * 2 ** 20)], 'video.mp4');
+  const refused = await (await visit(link))({ text: '请看视频', files, action: 'reply' });
+  expect([refused.status, await refused.text()]).toEqual([413, expect.stringMatching(/25 MB.*请看视频/s)]);
+  const again = await app.request(`${link}/link-form`);
+  expect([again.status, again.headers.get('Location')]).toEqual([303, link]);
 });

@@ -1,7 +1,9 @@
 /** The latest message comes first, then the form, so that a phone shows both without a search. */
+
 import { subscriptionToken } from '@perennial/channels/email/trace';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, nextCommands } from '@perennial/domain/ticket/rules';
+import { takesRating } from '@perennial/domain/ticket/satisfaction';
 import type { Markup } from '@perennial/feature-kit/http/link-page';
 import { formatDeadline } from '@perennial/messages/format/time';
 import { linkMessages } from '@perennial/messages/personal-link';
@@ -34,9 +36,14 @@ const formOf = (
   if (!mayReply && !mayReopen) return html`<p>${t('ended')}</p><p class="written">${draft?.text}</p>`;
   const button = (action: Action): Markup =>
     html`<p><button name="action" value="${action}" class="${mayReopen ? 'plain' : ''}">${t(`action.${action}`)}</button></p>`;
-  const accept = html`<fieldset><legend>${t('accept.question')}</legend>
+  const mayRate = takesRating(ticket);
+  const rated = ratings.find((one) => one === ticket.rating);
+  const question = mayRate
+    ? t(rated ? 'rate.again' : 'rate.question', { rating: rated ? t(`rating.${rated}`) : '' })
+    : t('accept.question');
+  const accept = html`<fieldset><legend>${question}</legend>
 <div class="answers">${ratings.map((one) => html`<button name="rating" value="${one}">${t(`rating.${one}`)}</button>`)}</div>
-${button('accept')}</fieldset>`;
+${button(mayRate ? 'rate' : 'accept')}</fieldset>`;
   // A command that timed out may have been applied, so its retry keeps the id.
   const seq = error === 'unavailable' ? draft?.seq : ticket.seq;
   return html`<form method="post" action="${formPath}" enctype="multipart/form-data">
@@ -45,7 +52,7 @@ ${button('accept')}</fieldset>`;
 <p><label for="text">${t(mayReopen ? 'text.optional' : 'text')}</label>
 <textarea id="text" name="text" rows="3" maxlength="${maxText}">${draft?.text}</textarea></p>
 <p><label for="files">${t('files')}</label><input id="files" name="files" type="file" multiple><small>${t('files.hint')}</small></p>
-${next.includes('accept') && accept}${mayReopen && button('reopen')}${mayReply && button('reply')}
+${(mayRate || next.includes('accept')) && accept}${mayReopen && button('reopen')}${mayReply && button('reply')}
 </form>`;
 };
 

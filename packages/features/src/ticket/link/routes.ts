@@ -27,7 +27,7 @@ const handle = async (visit: Visit, holder: TicketHolder): Promise<Response | un
   if (!form) return read(visit, holder);
   if (holder.isStaff) return undefined;
   const draft = readForm(form);
-  const error = await submit(deps, holder, draft);
+  const error = visit.isTooLarge ? 'tooLarge' : await submit(deps, holder, draft);
   if (!error) return c.redirect(`${path}?done=${draft.action}`, 303);
   const entries = await conversationOf(deps.store, holder);
   return show(holder.ticket.title, ticketPage(visit, holder, entries, { error, draft }), errorStatus[error]);

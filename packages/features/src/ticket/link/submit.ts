@@ -1,21 +1,33 @@
 /** Carries out the form of a ticket's link, as the customer. */
+
 import { DomainError, httpStatus, isRefusal } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
 import { maskLinks } from '@perennial/domain/text/mask-links';
 import { withoutControls } from '@perennial/domain/text/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import { type MessageAttachment, maxAttachments } from '@perennial/domain/ticket/message/rules';
+import { isEnded } from '@perennial/domain/ticket/rules';
+import { takesRating } from '@perennial/domain/ticket/satisfaction';
 import { linkMessages } from '@perennial/messages/personal-link';
+import { reviewWords } from '../../inbound/actions/review.ts';
 import { storeFile } from '../../inbound/actions/store-file.ts';
 import type { LinkDeps } from '../../personal-link/holder.ts';
 import { giveCommand } from '../actions/give-command.ts';
 import { ratings } from './conversation.ts';
 import type { TicketHolder } from './holder.ts';
 
-export const actions = ['reply', 'accept', 'reopen'] as const;
+export const actions = ['reply', 'accept', 'rate', 'reopen'] as const;
 export type Action = (typeof actions)[number];
 
-export const errorStatus = { empty: 422, long: 422, files: 422, changed: 409, unavailable: 503 } as const;
+export const errorStatus = {
+  empty: 422,
+  long: 422,
+  files: 422,
+  tooLarge: 413,
+  closedFiles: 422,
+  changed: 409,
+  unavailable: 503,
+} as const;
 export type FormError = keyof typeof errorStatus;
 
 export const maxText = 20_000;
@@ -43,7 +55,7 @@ export const readForm = (form: FormData) => {
 export type Submitted = ReturnType<typeof readForm>;
 
 const commandsOf = (
-  { scope: { actor, requestId }, address, locale }: TicketHolder,
+  { scope: { actor, requestId }, address, locale, ticket }: TicketHolder,
   { action, rating, seq, text: typed }: Submitted,
   attachments: MessageAttachment[],
   receivedAt: number,
@@ -58,13 +70,19 @@ const commandsOf = (
     body: { text, ...(attachments.length > 0 && { attachments }) },
   };
   if (action === 'reply') return [message];
-  const messages = attachments.length > 0 || text.length > maxComment ? [message] : [];
+  const isRating = action === 'rate' || (action === 'accept' && takesRating(ticket));
+  const isLong = attachments.length > 0 || text.length > maxComment;
+  const messages = isLong && (action === 'reopen' || !isEnded(ticket.state)) ? [message] : [];
   const comment = messages.length > 0 ? '' : text;
   // A closed ticket takes no message, hence the order.
-  return action === 'accept'
+  return action !== 'reopen'
     ? [
         ...messages,
-        { ...head, name: 'accept', body: { ...(comment && { note: comment }), ...(rating && { rating }) } },
+        {
+          ...head,
+          name: isRating ? 'rate' : 'accept',
+          body: { ...(comment && { note: comment }), ...(rating && { rating }) },
+        },
       ]
     : [
         { ...head, name: 'reopen', body: { reason: comment || linkMessages(locale)('notSolved') } },
@@ -80,7 +98,9 @@ export const submit = async (
 ): Promise<FormError | undefined> => {
   const { ticket } = holder;
   const { action, text, files, resolvedAt } = form;
-  if (!action || (action === 'reply' && !text && files.length === 0)) return 'empty';
+  if (!action || (['reply', 'rate'].includes(action) && !text && files.length === 0)) return 'empty';
+  if (files.length > 0 && action !== 'reopen' && action !== 'reply' && isEnded(ticket.state))
+    return 'closedFiles';
   if (text.length > maxText) return 'long';
   if (files.length > maxAttachments) return 'files';
   if (action !== 'reply' && (ticket.milestones.resolvedAt ?? resolvedAt) !== resolvedAt) return 'changed';
@@ -93,7 +113,10 @@ export const submit = async (
   }
   try {
     const [first, ...following] = commandsOf(holder, form, attachments, deps.now());
-    if (first) await giveCommand(deps, ticket, following.length > 0 ? { ...first, following } : first);
+    if (!first) return undefined;
+    const after = await giveCommand(deps, ticket, following.length > 0 ? { ...first, following } : first);
+    if (action === 'reply' || action === 'reopen')
+      await reviewWords(deps, holder.scope, after, { ...first, text: maskLinks(text) });
     return undefined;
   } catch (e) {
     if (e instanceof DomainError && httpStatus[e.code] === 503) return 'unavailable';

@@ -8,6 +8,7 @@ import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { invitesPublicReply } from '@perennial/domain/notice/public-reply';
 import { customerAudiences } from '@perennial/domain/notice/rules';
 import { type ContactRows, replyReaders } from '@perennial/domain/notice/subscribers';
+import { placeFields, sourceOf } from '@perennial/domain/ticket/context/rules';
 import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
@@ -15,6 +16,7 @@ import type { Locale } from '@perennial/messages/translate';
 import { notify } from '@perennial/store/delivery/notify';
 import type { MasterKey } from '@perennial/store/master-key/ring';
 import type { Delivery, NoticeRow } from '@perennial/store/ports';
+import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { ticketLinkOf } from '../link/url.ts';
 import { outageLinkOf } from './acknowledgement.ts';
 import { cardOf } from './chat.ts';
@@ -28,7 +30,7 @@ import {
 } from './readers.ts';
 import { webhooksOf } from './recipients.ts';
 import { subscriptionOffer } from './subscription-offer.ts';
-import { audiencesOf } from './table.ts';
+import { audiencesOf, type NoticePolicy } from './table.ts';
 
 export type ExpandDeps = {
   store: NoticeStore;
@@ -49,6 +51,12 @@ type Context = {
   page: string;
 };
 
+/** Null where the field holds only a default. */
+const placesOf = (record: TicketRecord) =>
+  Object.fromEntries(
+    placeFields.map((field) => [field, sourceOf(record, field) === 'unknown' ? null : record[field]]),
+  );
+
 /** The event and the ticket's main fields. The receiver fetches the rest. */
 const webhookPayload = (
   { event, record, workflowId }: NoticeRow,
@@ -64,13 +72,12 @@ const webhookPayload = (
       seq: event.seq,
       no: record.no,
       customer: record.customer,
-      site: record.site,
-      module: record.module,
+      ...placesOf(record),
       state: record.state,
       level: record.level,
       title: record.title,
       assignee: record.assignee ?? null,
-      event: event.data,
+      event: { ...event.data, ...(event.kind === 'opened' && placesOf(record)) },
       link: `${intakeUrl}/v1/tickets/${record.no}`,
     },
   },
@@ -130,29 +137,28 @@ const duplicateIn = (events: readonly TicketEvent[], ticket: TicketRecord): unkn
     ? ticket.no
     : events.find(({ kind }) => kind === 'merged')?.data.ticket;
 
-export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<Delivery[]> => {
-  const { store } = deps;
-  const { record: ticket, tenant, customer, workflowId, action = [row.event] } = row;
-  const scope = noticeScope(ticket);
-  const headOf = ({ seq, kind }: TicketEvent) => ({
-    id: `${workflowId}/${seq}`,
-    tenant,
-    customer,
-    about: ticket.no,
-    seq,
-    event: kind,
-    now: deps.now(),
-  });
+const headOf = ({ now }: ExpandDeps, { tenant, customer, no }: TicketRecord, { seq, kind }: TicketEvent) => ({
+  id: `${ticketWorkflowId(tenant, no)}/${seq}`,
+  tenant,
+  customer,
+  about: no,
+  seq,
+  event: kind,
+  now: now(),
+});
 
-  const policy = await noticePolicyOf(store, ticket);
-  const toWebhooks = notify({
-    ...headOf(row.event),
-    audience: 'webhook',
-    to: audiencesOf(row.event, ticket, policy).has('webhook') ? await webhooksOf(store, scope, row) : [],
-    text: ({ event }) => webhookPayload({ ...row, event }, deps.intakeUrl),
-  });
+/** One delivery for each person who hears of the action. */
+export const lettersOf = async (
+  deps: ExpandDeps,
+  ticket: TicketRecord,
+  action: readonly TicketEvent[],
+  policy?: NoticePolicy,
+): Promise<Delivery[]> => {
+  const { store } = deps;
+  const { tenant, customer } = ticket;
+  const scope = noticeScope(ticket);
   const { readers, contacts } = await readersOfAction(store, ticket, action, policy);
-  if (readers.length === 0) return toWebhooks;
+  if (readers.length === 0) return [];
 
   const [nameIn, customerRow] = await Promise.all([
     namesOf(store, scope, action, ticket),
@@ -161,9 +167,9 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
   const page = `${deps.consoleUrl}/tickets/${ticket.no}`;
   const context = { deps, ticket, contacts, customerName: customerRow?.name ?? customer, nameIn, page };
   const duplicate = duplicateIn(action, ticket);
-  const toReaders = readers.flatMap((reader) =>
+  return readers.flatMap((reader) =>
     notify({
-      ...headOf(reader.event),
+      ...headOf(deps, ticket, reader.event),
       audience: reader.audience,
       byContract: reader.byContract,
       to: [reader.recipient],
@@ -175,5 +181,19 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
       }),
     }),
   );
-  return [...toReaders, ...toWebhooks];
+};
+
+export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<Delivery[]> => {
+  const { store } = deps;
+  const { record: ticket, action = [row.event] } = row;
+  const policy = await noticePolicyOf(store, ticket);
+  const toWebhooks = notify({
+    ...headOf(deps, ticket, row.event),
+    audience: 'webhook',
+    to: audiencesOf(row.event, ticket, policy).has('webhook')
+      ? await webhooksOf(store, noticeScope(ticket), row)
+      : [],
+    text: ({ event }) => webhookPayload({ ...row, event }, deps.intakeUrl),
+  });
+  return [...(await lettersOf(deps, ticket, action, policy)), ...toWebhooks];
 };

@@ -51,7 +51,8 @@ export const staffResolver = (registers: RegisterRepository, scope: Scope, row: 
     // What was meant for somebody who has left must reach somebody else, and so must a customer's message.
     const isNeeded =
       ids.length > 0 ||
-      (audience === 'assignee' && fromCustomer.includes(row.event.kind)) ||
+      (audience === 'assignee' &&
+        (fromCustomer.includes(row.event.kind) || row.event.data.isMissed === true)) ||
       (audience === 'lead' && row.event.kind === 'accepted');
     return able.length === 0 && isNeeded ? standIns(audience) : able;
   };

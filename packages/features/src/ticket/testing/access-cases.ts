@@ -2,7 +2,7 @@
 import type { TenancyRow } from '../../testing/tenancy-row.ts';
 
 export const tenancyRows: TenancyRow[] = [
-  { route: 'GET /v1/ticket-export/table', path: () => '/v1/ticket-export/table', bohai: [403], other: [200] },
+  { route: 'GET /v1/ticket-export/table', path: () => '/v1/ticket-export/table', bohai: [200], other: [200] },
   {
     route: 'POST /v1/tickets/:no/apply-reply',
     path: ({ no }) => `/v1/tickets/${no}/apply-reply`,
@@ -23,6 +23,19 @@ export const tenancyRows: TenancyRow[] = [
     bohai: [404],
     other: [404],
   },
+  {
+    route: 'GET /v1/tickets/:no/deliveries',
+    path: ({ no }) => `/v1/tickets/${no}/deliveries`,
+    bohai: [403],
+    other: [404],
+  },
+  ...['resend', 'dismiss'].map((end) => ({
+    route: `POST /v1/tickets/:no/deliveries/${end}`,
+    path: ({ no }) => `/v1/tickets/${no}/deliveries/${end}`,
+    call: { body: { address: 'qa@acme.example' } },
+    bohai: [403],
+    other: [404],
+  })),
   ...['actions', 'actions/preview'].map((end) => ({
     route: `POST /v1/tickets/:no/${end}`,
     path: ({ no }) => `/v1/tickets/${no}/${end}`,
@@ -56,6 +69,12 @@ export const tenancyRows: TenancyRow[] = [
 ];
 
 export const reasons = {
+  'POST /v1/tickets/:no/deliveries/resend': {
+    none: 'the ticket’s timeline records what was sent, and to whom',
+  },
+  'POST /v1/tickets/:no/deliveries/dismiss': {
+    none: 'the ticket’s timeline records who passed the message on',
+  },
   'POST /v1/tickets/:no/refile': { none: 'the cancellation states a fixed reason' },
   'POST /v1/tickets/:no/actions': { none: 'it only sends ordinary ticket commands' },
   'POST /v1/tickets/:no/actions/preview': { none: 'it changes nothing' },

@@ -21,29 +21,14 @@ const maxBackOffMs = 60_000;
 /** After so many failed syncs in a row, a file that cannot be fetched no longer holds up the messages behind it. */
 const maxFileFailures = 5;
 
-/** Moves the delivery to its next channel. If it has none, returns the bounce that notes the failure on its ticket. */
+/** Moves the delivery to its next channel, or else reports the failure on its ticket. */
 const handleFailure = async (
   { store, now }: KfSyncDeps,
   account: Account,
   { user, msgid, reason }: KfFailure,
-): Promise<InboundDraft[]> => {
+): Promise<void> => {
   const delivery = await store.kfChats.deliveryOf(account.tenant, user, msgid);
-  const state =
-    delivery &&
-    (await store.deliveries.fallBack(delivery, { channel: 'wecom-kf', error: reason, at: now() }));
-  if (!delivery || state !== 'parked') return [];
-  return [
-    {
-      channel: 'wecom',
-      source: account.id,
-      externalId: `failed/${msgid}`,
-      receivedAt: now(),
-      from: { address: user, verified: true },
-      text: reason.message,
-      attachments: [],
-      bounce: { delivery, reason: reason.message, final: true },
-    },
-  ];
+  if (delivery) await store.deliveries.fallBack(delivery, { channel: 'wecom-kf', error: reason, at: now() });
 };
 
 /** Returns whether there are more pages. */
@@ -68,7 +53,7 @@ const syncPage = async (deps: KfSyncDeps, account: Account, sync: KfSync): Promi
           return undefined;
         });
   const drafts: InboundDraft[] = [];
-  for (const failure of failures) drafts.push(...(await handleFailure(deps, account, failure)));
+  for (const failure of failures) await handleFailure(deps, account, failure);
   let receivedAt = 0;
   for (const message of messages) {
     const { id: externalId, user: address } = message;

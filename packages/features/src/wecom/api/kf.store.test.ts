@@ -159,6 +159,7 @@ test('a failure that is reported later falls back to email; without email it sho
     id: 'n',
     tenant: 'north',
     event: 'responded',
+    audience: 'requester',
     about: no,
     now: w.clock.now,
     text: () => ({ subject: '', text: '' }),

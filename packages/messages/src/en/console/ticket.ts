@@ -117,6 +117,20 @@ export const ticket = {
   'ticketPending.changeRecord': 'Before closing, enter a change record or state why nothing was changed.',
   'ticketPending.accepted':
     'The solution is accepted. The ticket will be closed once its change record is complete.',
+  'messageDelivery.sending': 'Sending to {address}',
+  'messageDelivery.sent': 'Sent to {address}',
+  'messageDelivery.held': 'Held for {address} until the customer’s notifications are released',
+  'messageDelivery.failed': 'Not delivered to {address}',
+  'undelivered.title': '{address} did not get our message, so the ticket does not close by itself.',
+  'undelivered.to': 'Correct address',
+  'undelivered.toHint': 'Correct address (empty: the same again)',
+  'undelivered.resend': 'Send again',
+  'undelivered.dismiss': 'Told in another way',
+  'undelivered.offeredCc': 'An unverified mail copied these people. They get no replies unless you add them:',
+  'undelivered.addCc': 'Add {address}',
+  'ticketCommand.rate': 'Rate',
+  'ticketList.all': 'All',
+  'ticketList.mine': 'Reported by me',
   'ticketPending.unread':
     'The customer wrote after the ticket was resolved, so automatic closing is suspended. Reopen it if the problem remains; otherwise reply or mark the message as read.',
   'ticketPending.sent':

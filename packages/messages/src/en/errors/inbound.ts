@@ -4,6 +4,9 @@ export const inbound = {
   'inbound.handledAs': 'This message has already been handled, on ticket {no}.',
   'inbound.refused': 'The message stays in the triage inbox: {detail}',
   'inbound.noSite': 'Customer {customer} has no site. Add one first.',
+  'customer.mailDomainFormat': 'Enter the part after the @, such as acme.example',
+  'customer.publicMailDomain':
+    'Anybody can get an address at a public mail provider, so its domain cannot be listed',
   'inbound.targetRequired': 'Give either a customer, to open a ticket, or a ticket to add the message to.',
   'inbound.ticketEnded': 'Ticket {no} is closed. Reopen it, or open a new ticket.',
   'inbound.unknownCustomer': 'Customer {customer} does not exist.',
@@ -23,6 +26,8 @@ export const inbound = {
   'channel.removed': 'Channel {id} will stop receiving and sending messages',
   'channel.kindFixed': 'Channel {id} is of kind {kind}, which cannot be changed. Create another channel.',
   'channel.tooMany': 'A vendor can have at most {max} channels.',
+  'inbound.domainRefused':
+    '{domain} cannot be listed: it is a public mail provider, or the customer has 20 domains already.',
   'inbound.notInReview':
     'This message is not waiting for an outage check. Change the level on its ticket instead.',
   'inbound.reopenFirst': 'Ticket {no} has ended and cannot be reopened. Open a new ticket for the outage.',

@@ -4,6 +4,7 @@ export const ticket = {
   'ticket.notFound': 'Ticket {no} does not exist.',
   'ticket.planOnlyAcknowledges': 'An acknowledgement is not a plan. Describe how you will solve the problem.',
   'ticket.planTooShort': 'The plan is too short. Describe how you will solve the problem.',
+  'ticket.ratingRequired': 'Give a rating or a remark',
   'ticket.levelDiffers': 'Give a reason why the level differs from the priority matrix.',
   'ticket.classOrKind':
     'Give the class (configuration, data, interface, code), or `requestKind` for a service request.',
@@ -32,6 +33,9 @@ export const ticket = {
   'ticket.sameTicket': 'Choose a ticket other than {no} itself.',
   'ticket.mergeOtherCustomer':
     '{no} belongs to another customer. Link the tickets, or add both to a major incident.',
+  'ticket.nothingUndelivered': 'No message to {address} is waiting to be sent again.',
+  'ticket.noLongerReader':
+    '{address} does not get this ticket’s messages. Enter another address, or record that you have told the customer.',
   'ticket.mergeEnded':
     '{no} is already resolved, closed or cancelled. Reopen it, or merge into another ticket.',
   'ticket.mergeOpposite': '{into} is being merged into {no}. Reload the ticket.',

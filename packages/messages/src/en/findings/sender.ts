@@ -31,6 +31,7 @@ export const sender = {
     'The carrier did not deliver the SMS (BizId {id}, error {code}). Check the number, and that the signature is registered with the carriers.',
   'sender.noAccess': 'The recipient no longer has access or no longer has this address, so nothing was sent.',
   'sender.erased': 'The recipient was erased, so nothing was sent.',
+  'sender.expired': 'Not sent, because its code or link had expired',
   'sender.mailRate': 'The limit SMTP_MAX_PER_MINUTE is reached.',
   'sender.phone': '{phone} is not a phone number. Correct the person’s details.',
   'sender.noTemplate': 'This channel has no template for notifications.',

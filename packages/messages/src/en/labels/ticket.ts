@@ -117,6 +117,7 @@ export const ticket = {
   'ticketEvent.linked': 'Linked',
   'ticketEvent.unlinked': 'Unlinked',
   'ticketEvent.major-incident-changed': 'Major incident changed',
+  'ticketEvent.delivery-settled': 'Failed delivery handled',
   'ticketEvent.delivery-failed': 'Delivery failed',
   'ticketEvent.merged': 'Merged',
   'channel.chatbot': 'Chatbot',

@@ -19,6 +19,14 @@ export const inbound = {
   'inbound.overdueText':
     'These messages are past their due time. If one becomes a ticket, its SLA counts from when it arrived.',
   'inbound.shortened': '[Part of this text is left out. It is complete in the original message.]',
+  'inbound.ccLeftOut':
+    '{count} of the addresses that this mail copied were not added to the CC, which holds {max}. The original mail lists them.',
+  'inbound.withheld':
+    'The mail also had this text in its quote. The customer does not see it on the ticket:\n\n{text}',
+  'inbound.pressed.reaction': '{name} reacted to a mail: {sign}',
+  'inbound.pressed.recall':
+    '{name} asked to recall the mail “{subject}”. Ask whether the request still stands.',
+  'inbound.pressed.meetingReply': '{name} answered a meeting invitation: {subject}',
   'inbound.similar': 'This mail may belong to {numbers}. If so, merge the tickets.',
   'inbound.forwardedBy': 'Forwarded by {name}.\n{remark}',
   'inbound.staffMail': 'Mail from {name}:\n{text}',

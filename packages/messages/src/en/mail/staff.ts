@@ -32,6 +32,7 @@ export const staff = {
     'The customer does not see it on the ticket. If it was meant for them, post it as a reply on the ticket.',
   'paging.stopped': 'Your reply has acknowledged the page, and the paging has stopped.',
   'paging.continues': 'The paging continues. Acknowledge it on the ticket.',
+  'page.reopened': 'It was reopened: {reason}',
   'page.byReply': 'You can also acknowledge by replying to this mail. Only staff read that reply.',
   'triage.stopped':
     'The paging has stopped. The reported message still waits in the triage inbox; please handle it there.',

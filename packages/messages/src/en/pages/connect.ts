@@ -70,7 +70,6 @@ export const connect = {
   'accountSets': 'Further account sets',
   'accountSetsHint':
     "Databases that are backed up and rolled back too. '{db}' is the name of the site’s own database.",
-  'eachDatabase': 'Run the migration once for each database, with its DATABASE_URL',
   'command.undo': 'Go back to the old version',
   'command.migrate': 'Migrate the database',
   'monitors': 'Monitors',

@@ -343,6 +343,10 @@ export const delivery = {
   'explain.upgradeRollback': 'Undo each step or restore the snapshot, as rehearsed, then repeat the checks.',
   'explain.upgradeRehearsal': 'Upgrade and rollback rehearsed at {site}',
   'explain.upgradeRehearsed': 'After the rollback, every check gave the same result as before the upgrade.',
+  'explain.unrehearsedRollback':
+    'Undo the steps or restore the snapshot, and then compare the data. This was not rehearsed.',
+  'explain.noRehearsal': 'No rehearsal',
+  'explain.waiver': 'The plan needs the customer’s waiver instead.',
   'explain.done': 'Completed',
   'loss.counting': 'The rollback is held while users’ writes are counted.',
   'loss.held': 'The rollback would discard data',

@@ -66,6 +66,7 @@ export const inbound = {
   'adopt.notes': 'What the caller said',
   'adopt.email': 'Email address for notifications',
   'adopt.remember': 'Link this sender to the customer',
+  'adopt.rememberDomain': 'Take every verified mail from @{domain} as this customer’s',
   'adopt.rememberHint':
     'Their messages then open tickets, and can ask for the status of the customer’s tickets. For the portal, add them on the customer’s page.',
   'adopt.submit': 'Adopt',
@@ -128,6 +129,7 @@ export const inbound = {
   'message.unsure': 'Possible outage',
   'message.remark':
     'Forwarded by {name}. This remark becomes an internal note; the customer will see the text below it.',
+  'message.addContract': 'Add the contract',
   'message.staffOnly': 'Its text and files become an internal note.',
   'review.confirm': 'Raise to P1',
   'review.confirmHint': 'The P1 targets count from when the message arrived. A resolved ticket is reopened.',

@@ -253,6 +253,9 @@ export const setup = {
   'customers.siteName': 'First site',
   'customers.siteHint': 'For example a factory. Default: the company name.',
 
+  'customers.mailDomains': 'Mail domains',
+  'customers.mailDomainsHint':
+    'A verified mail from one of these opens a ticket, even if its sender is not listed. Separate them with commas.',
   'customers.defaults': 'Ticket defaults',
   'customers.defaultsHint': 'For tickets from email and chat that name none of these.',
   'customers.tier': 'Tier',

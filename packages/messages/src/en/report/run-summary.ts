@@ -120,7 +120,7 @@ export const runSummary = {
   'cutover.reverse':
     'You can return to the old system for up to {time}, unless the vendor ends hypercare sooner. New entries are copied back.',
   'cutover.partialReverse':
-    'You can return to the old system for up to {time}, unless the vendor ends hypercare sooner. New entries in {count, plural, one {# table} other {# tables}} are not copied back.',
+    'You can return to the old system for up to {time}, unless the vendor ends hypercare sooner. New entries in {count, plural, one {# table} other {# tables}} are not copied back: {list}.',
   'upgrade.window':
     'It runs in a maintenance window, after the notice period. A separate notice gives the earliest date.',
   'change.tested': 'Test “{what}”: {result}',

@@ -7,6 +7,8 @@ export const inbound = {
   'inbound.handledAs': '这条消息已处理，见工单 {no}。',
   'inbound.refused': '消息仍保留在待分拣列表中：{detail}',
   'inbound.noSite': '客户 {customer} 还没有站点，请先新增站点。',
+  'customer.mailDomainFormat': '请填写 @ 之后的部分，例如 acme.example',
+  'customer.publicMailDomain': '公共邮箱任何人都能注册，不能登记为客户的邮箱域名',
   'inbound.targetRequired': '请指定客户（新建工单）或工单号（追加到已有工单），二者选其一。',
   'inbound.ticketEnded': '工单 {no} 已关闭，请重新打开或新建工单。',
   'inbound.unknownCustomer': '客户 {customer} 不存在。',
@@ -26,6 +28,7 @@ export const inbound = {
   'channel.removed': '渠道 {id} 将停止收发消息',
   'channel.kindFixed': '渠道 {id} 的类型为 {kind}，不能修改，请新建渠道。',
   'channel.tooMany': '每个服务商最多可配置 {max} 个渠道。',
+  'inbound.domainRefused': '无法登记 {domain}：它是公共邮箱，或该客户已有 20 个邮箱域名。',
   'inbound.notInReview': '该消息不在待核实状态，请直接在工单上调整级别。',
   'inbound.reopenFirst': '工单 {no} 已结束，无法重新打开。请为此次宕机新建工单。',
 } satisfies Translation<typeof en>;

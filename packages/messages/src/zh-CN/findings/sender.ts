@@ -33,6 +33,7 @@ export const sender = {
     '运营商未送达短信（BizId {id}，错误码 {code}）。请检查号码，并确认签名已完成运营商报备。',
   'sender.noAccess': '收件人已无权查看，或已不再使用该地址，未发送。',
   'sender.erased': '收件人的个人信息已删除，未发送。',
+  'sender.expired': '验证码或链接已过期，未发送',
   'sender.mailRate': '已达到 SMTP_MAX_PER_MINUTE 规定的发信上限。',
   'sender.phone': '{phone} 不是有效的电话号码。请修改人员信息。',
   'sender.noTemplate': '该渠道未配置通知模板。',

@@ -120,6 +120,7 @@ export const ticket = {
   'ticketEvent.linked': '关联工单',
   'ticketEvent.unlinked': '取消关联',
   'ticketEvent.major-incident-changed': '重大事件变更',
+  'ticketEvent.delivery-settled': '未送达消息已处理',
   'ticketEvent.delivery-failed': '通知未送达',
   'ticketEvent.merged': '合并工单',
   'channel.chatbot': '智能客服',

@@ -19,6 +19,12 @@ export const inbound = {
   'inbound.overdueSubject': '待分拣列表中有 {count} 条消息已超时',
   'inbound.overdueText': '以下消息已超过分拣时限。转为工单后，SLA 从消息到达时开始计算。',
   'inbound.shortened': '[部分内容已省略，完整内容见原始消息。]',
+  'inbound.ccLeftOut':
+    '这封邮件的抄送地址中有 {count} 个未加入工单抄送（上限 {max} 个），完整名单见原始邮件。',
+  'inbound.withheld': '邮件的引用部分还有以下内容，客户在工单上看不到：\n\n{text}',
+  'inbound.pressed.reaction': '{name} 对邮件做出了表情回应：{sign}',
+  'inbound.pressed.recall': '{name} 请求撤回邮件“{subject}”，请确认该请求是否仍需处理。',
+  'inbound.pressed.meetingReply': '{name} 答复了会议邀请：{subject}',
   'inbound.similar': '这封邮件可能与 {numbers} 有关，如属同一问题请合并工单。',
   'inbound.forwardedBy': '由 {name} 转发。\n{remark}',
   'inbound.staffMail': '{name} 的邮件：\n{text}',

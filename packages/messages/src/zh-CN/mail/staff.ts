@@ -32,6 +32,7 @@ export const staff = {
   'resend': '客户在工单中看不到这些内容。如需答复客户，请在工单页面发送公开回复。',
   'paging.stopped': '已根据您的回复确认接单，呼叫已停止。',
   'paging.continues': '呼叫仍在继续，请在工单页面确认。',
+  'page.reopened': '工单被重新打开：{reason}',
   'page.byReply': '也可直接回复本邮件确认，回复内容仅内部可见。',
   'triage.stopped': '呼叫已停止。报障消息仍在待分拣列表中，请尽快处理。',
   'triage.continues': '您的回复未能确认呼叫。请到待分拣列表处理该消息，处理后将停止呼叫。',

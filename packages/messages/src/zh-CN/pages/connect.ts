@@ -68,7 +68,6 @@ export const connect = {
   'command.install': '安装版本',
   'accountSets': '其他账套',
   'accountSetsHint': "这些数据库也会备份和回退。'{db}' 代表站点的主库名。",
-  'eachDatabase': '对每个账套各执行一次数据库升级命令，依次传入其 DATABASE_URL',
   'command.undo': '换回旧版本',
   'command.migrate': '升级数据库',
   'monitors': '监控项',

@@ -68,6 +68,7 @@ export const inbound = {
   'adopt.notes': '通话内容',
   'adopt.email': '接收通知的邮箱',
   'adopt.remember': '将该发件人关联到此客户',
+  'adopt.rememberDomain': '今后来自 @{domain} 且通过验证的邮件都归入此客户',
   'adopt.rememberHint':
     '关联后，对方来信即可直接建单，也可来信查询该客户的工单进度。如需登录门户，请在客户页面添加此人。',
   'adopt.submit': '转为工单',
@@ -126,6 +127,7 @@ export const inbound = {
   'why.maybeOutage': '这条消息已记入工单，但疑似报告系统宕机。超时未核实将呼叫值班人员。',
   'message.unsure': '疑似宕机',
   'message.remark': '由 {name} 转发。此附言将记为内部备注，下方正文对客户可见。',
+  'message.addContract': '录入合同',
   'message.staffOnly': '其正文和附件将记为内部备注。',
   'review.confirm': '升级为 P1',
   'review.confirmHint': 'P1 时限从收到该消息时起算；已解决的工单将重新打开。',

@@ -246,6 +246,9 @@ export const setup = {
   'customers.siteName': '首个站点',
   'customers.siteHint': '例如某个工厂。留空则使用客户名称。',
 
+  'customers.mailDomains': '邮箱域名',
+  'customers.mailDomainsHint':
+    '来自这些域名且通过验证的邮件，即使发件人未登记也会直接建单。多个域名用逗号分隔。',
   'customers.defaults': '工单默认值',
   'customers.defaultsHint': '邮件或会话未说明时使用。',
   'customers.tier': '客户等级',

@@ -110,7 +110,7 @@ export const runSummary = {
   'cutover.reverse':
     '割接后最长 {time}内可退回旧系统（服务商提前结束护航期则随之终止），新录入的数据会同步回去。',
   'cutover.partialReverse':
-    '割接后最长 {time}内可退回旧系统（服务商提前结束护航期则随之终止），但有 {count} 张表新录入的数据不会同步回去，须人工补录。',
+    '割接后最长 {time}内可退回旧系统（服务商提前结束护航期则随之终止），但有 {count} 张表新录入的数据不会同步回去，须人工补录：{list}。',
   'upgrade.window': '预告期满后，在维护窗口内实施；最早日期见另行发出的变更预告。',
   'change.tested': '测试“{what}”：{result}',
   'cutover.compared': '已核对新旧系统的数据，未核实的部分见下文。',

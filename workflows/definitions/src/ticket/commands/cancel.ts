@@ -12,6 +12,7 @@ export const endAsCancelled = (draft: Draft, why: string, at: number): void => {
   record.state = 'cancelled';
   record.milestones.cancelledAt = at;
   delete record.hold;
+  delete record.undelivered;
   withdrawApproval(draft, why, at);
   delete record.pendingApproval;
   delete record.pendingRollback;

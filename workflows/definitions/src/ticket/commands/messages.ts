@@ -41,9 +41,6 @@ export const customerMessage = (
   changeCc(draft, { add }, at);
 };
 
-export const deliveryFailed: Handler<'delivery-failed'> = ({ emit }, data, at) =>
-  emit({ kind: 'delivery-failed', at, data });
-
 /** Resumes automatic closing with the time that was left when the message arrived. */
 export const markRead: Handler<'mark-read'> = ({ state: { record }, emit }, _, at) => {
   if (record.unreadSince === undefined) return;

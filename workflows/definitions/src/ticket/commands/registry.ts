@@ -1,7 +1,7 @@
 import type { Envelope } from '@perennial/domain/ticket/commands/rules';
 import type { CommandName } from '@perennial/domain/ticket/rules';
 import type { Draft } from '../draft.ts';
-import { accept } from './accept.ts';
+import { accept, rate } from './accept.ts';
 import { acknowledge } from './acknowledge.ts';
 import { alertEnded } from './alert-ended.ts';
 import { answer } from './answer.ts';
@@ -11,12 +11,13 @@ import { attachClock } from './attach-clock.ts';
 import { cancel } from './cancel.ts';
 import { close } from './close.ts';
 import { correct } from './correct.ts';
+import { deliveryFailed, deliverySettled } from './delivery.ts';
 import type { Handler } from './handler.ts';
 import { hold } from './hold.ts';
 import { cc, link, majorIncident, tag, unlink, watch } from './lists.ts';
 import { logWork } from './log-work.ts';
 import { absorb, merge } from './merge.ts';
-import { customerMessage, deliveryFailed, markRead, messages } from './messages.ts';
+import { customerMessage, markRead, messages } from './messages.ts';
 import { priority } from './priority.ts';
 import { proposeFix } from './propose-fix.ts';
 import { reopen } from './reopen.ts';
@@ -56,6 +57,7 @@ const handlers: { [N in CommandName]: Handler<N> } = {
   'verify': verify,
   'rollback': rollback,
   'accept': accept,
+  'rate': rate,
   'close': close,
   'reopen': reopen,
   'cancel': cancel,
@@ -73,6 +75,7 @@ const handlers: { [N in CommandName]: Handler<N> } = {
   'merge': merge,
   'absorb': absorb,
   'delivery-failed': deliveryFailed,
+  'delivery-settled': deliverySettled,
 };
 
 export const handle = <N extends CommandName>(draft: Draft, envelope: Envelope<N>, at: number): void =>

@@ -15,7 +15,7 @@ const resumeTriage = ({ record, terms }: TicketState): void => {
 };
 
 /** Resumes the clocks that resolving had stopped. The time in between counts as a pause. */
-export const reopen: Handler<'reopen'> = (draft, { reason }, at) => {
+export const reopen: Handler<'reopen'> = (draft, { reason, unassign }, at) => {
   const { record, pauses } = draft.state;
   const { milestones } = record;
   const resolvedAt = milestones.resolvedAt ?? at;
@@ -25,6 +25,7 @@ export const reopen: Handler<'reopen'> = (draft, { reason }, at) => {
     delete milestones[gone];
   delete record.changeRecord;
   delete record.rating;
+  if (unassign) delete record.assignee;
   record.state = 'in-progress';
   draft.emit({ kind: 'reopened', at, data: { resolvedAt }, reason });
   const cause = causeOf(draft, 'reopened', at);

@@ -2,7 +2,7 @@
 
 import { workflowBehind } from '@perennial/domain/flow/identity/rules';
 import { type AnyEnvelope, actionUpdate, type Handover } from '@perennial/domain/ticket/commands/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { type Completion, completeSignal, type TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { commandNames } from '@perennial/domain/ticket/rules';
 import { messageOf } from '@perennial/messages/plain';
 import {
@@ -77,6 +77,9 @@ export const setHandlers = (machine: Machine): void => {
   );
   setHandler(defineSignal(reflushSignal), () => machine.dispatch({ type: 'reflush' }));
   setHandler(defineSignal<[number]>(recoverSignal), (until) => machine.dispatch({ type: 'recover', until }));
+  setHandler(defineSignal<[Completion]>(completeSignal), (values) =>
+    machine.dispatch({ type: 'completed', values }),
+  );
   setHandler(defineUpdate(flushUpdate), () => flush(machine));
   setHandler(defineQuery<TicketRecord>(recordQuery), () => machine.state.record);
 };

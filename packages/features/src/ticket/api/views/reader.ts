@@ -1,7 +1,6 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isAcceptedByStaff } from '@perennial/domain/ticket/satisfaction';
-import { lastWritersOf } from '@perennial/store/ticket/last-writers';
 import type { IntakeDeps } from '../../../api-deps.ts';
 import type { TicketReader } from './ticket.ts';
 
@@ -24,6 +23,5 @@ export const readerOf = async (
     acceptedByStaff: new Set(acceptances.filter(([, events]) => isAcceptedByStaff(events)).map(([no]) => no)),
     now: now(),
     calendars: await store.calendars.lookup(tenant, hours),
-    lastWriterOf: await lastWritersOf(store.tickets, tenant, records),
   };
 };

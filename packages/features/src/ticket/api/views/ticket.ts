@@ -14,7 +14,6 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
 import { recordForCustomer } from '@perennial/domain/ticket/text-readers';
 import { turnOf } from '@perennial/domain/ticket/turn/rules';
-import type { LastWriterOf } from '@perennial/store/ticket/last-writers';
 import type { Urls } from '../../../api-deps.ts';
 import { temporalLinks } from '../../../codec/api/index.ts';
 import { pendingApprovalView } from './pending-approval.ts';
@@ -32,7 +31,6 @@ export type Reader = {
 };
 
 export type TicketReader = Omit<Reader, 'iso'> & {
-  lastWriterOf: LastWriterOf;
   /** The numbers of the tickets that only staff read, if the reader is a customer. */
   hidden: ReadonlySet<string>;
   acceptedByStaff: ReadonlySet<string>;
@@ -123,14 +121,7 @@ const contextView = (
 export const ticketView = (
   stored: TicketRecord,
   scope: Scope,
-  {
-    now,
-    calendars,
-    lastWriterOf,
-    hidden,
-    acceptedByStaff,
-    approval,
-  }: TicketReader & { approval?: ApprovalRecord },
+  { now, calendars, hidden, acceptedByStaff, approval }: TicketReader & { approval?: ApprovalRecord },
   urls: Urls,
 ) => {
   const staff = scope.customer === undefined;
@@ -147,7 +138,7 @@ export const ticketView = (
     no: record.no,
     type: record.type,
     state: record.state,
-    turn: turnOf(record, lastWriterOf(record)),
+    turn: turnOf(record),
     level: record.level,
     levelReason: record.levelReason,
     title: record.title,
@@ -223,6 +214,7 @@ export const ticketView = (
       pendingApproval && pendingApprovalView(pendingApproval, { scope, now, urls, iso, approval }),
     pendingRollback: pendingRollback && { ...pendingRollback, since: iso(pendingRollback.since) },
     unreadSince: record.unreadSince === undefined ? undefined : iso(record.unreadSince),
+    undeliveredSince: record.undelivered && iso(record.undelivered.since),
     escalation: staff ? record.escalation : undefined,
     rating: record.rating,
     acceptedByStaff: acceptedByStaff.has(record.no) || undefined,

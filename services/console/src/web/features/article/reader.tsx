@@ -1,7 +1,10 @@
 /** An article in a drawer, so that the form or the reply beside it keeps its text. */
 
 import { Button, Drawer, Group, Stack } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
+import { imagesOf } from '@perennial/domain/article/rules';
+import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { api } from '../../api/client.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { TextLink } from '../../parts/links.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
@@ -16,17 +19,31 @@ type Props = {
   title: string;
   ticket?: string;
   onClose: () => void;
-  /** Adds a text to the reply that is being written. */
-  onInsert?: ((text: string) => void) | undefined;
+  onInsert?: Insert | undefined;
 };
+
+/** Adds a text and its files to the reply that is being written. */
+export type Insert = (text: string, files: MessageAttachment[]) => void;
+
+const picturesOf = (no: string, body: string): Promise<MessageAttachment[]> =>
+  Promise.all(
+    imagesOf(body).map(async (sha256, i) => {
+      const { type, size } = await api.get('/v1/articles/{no}/images/{sha256}', { params: { no, sha256 } });
+      return { sha256, name: `${no}-${i + 1}.${type.slice(type.indexOf('/') + 1)}`, type, bytes: size };
+    }),
+  );
 
 export const Reader = ({ no, title, ticket, onClose, onInsert }: Props) => {
   const t = useT();
   const { data: article, error } = useQuery(articleQuery(no));
-  const insert = (text: string): void => {
-    onInsert?.(text);
+  const insert = (text: string, files: MessageAttachment[] = []): void => {
+    onInsert?.(text, files);
     onClose();
   };
+  const insertBody = useMutation({
+    mutationFn: (body: string) => picturesOf(no, body),
+    onSuccess: (files, body) => insert(asReplyText(body, files), files),
+  });
   return (
     <Drawer
       opened
@@ -36,7 +53,7 @@ export const Reader = ({ no, title, ticket, onClose, onInsert }: Props) => {
       onClose={onClose}
       closeButtonProps={{ 'aria-label': t('common.close') }}
     >
-      {error ? <Failed error={error} /> : null}
+      {error || insertBody.error ? <Failed error={error ?? insertBody.error} /> : null}
       {article ? (
         <Stack>
           <Group gap="xs">
@@ -47,7 +64,11 @@ export const Reader = ({ no, title, ticket, onClose, onInsert }: Props) => {
           </Group>
           {onInsert && article.state === 'published' && article.visibility === 'public' ? (
             <Group gap="xs">
-              <Button size="xs" onClick={() => insert(asReplyText(article.body))}>
+              <Button
+                size="xs"
+                loading={insertBody.isPending}
+                onClick={() => insertBody.mutate(article.body)}
+              >
                 {t('article.insertText')}
               </Button>
               <Button

@@ -1,4 +1,5 @@
 /** What the knowledge base offers beside a new ticket and an existing one. */
+
 import { Anchor, Group, Paper, Stack, Text, Title } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { IconBookUpload, IconCircleCheck, IconFileText } from '@tabler/icons-react';
@@ -9,6 +10,7 @@ import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { articlesKey } from './queries.ts';
+import type { Insert } from './reader.tsx';
 
 const Reader = lazy(async () => ({ default: (await import('./reader.tsx')).Reader }));
 
@@ -34,7 +36,7 @@ const Item = ({ symbol, snippet, children }: { symbol: ReactNode; snippet: strin
   </Group>
 );
 
-type Inserting = { onInsert?: ((text: string) => void) | undefined };
+type Inserting = { onInsert?: Insert | undefined };
 
 const Articles = ({ hits, ...props }: { hits: readonly Hit[]; ticket?: string } & Inserting) => {
   const [open, setOpen] = useState<Hit>();

@@ -1,6 +1,7 @@
 /** The page of one change. */
+
 import { Alert, Badge, Grid, Group, Stack, Text } from '@mantine/core';
-import type { Change } from '@perennial/client/client';
+import { ApiError, type Change } from '@perennial/client/client';
 import { lastChecks } from '@perennial/domain/change/machine';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
@@ -22,6 +23,7 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { approvalQuery, Seats } from '../approval/index.ts';
 import { Acknowledgement } from '../change-notice/index.ts';
+import { ReportsAtSite } from '../upgrade/index.ts';
 import { ChangeActions } from './actions.tsx';
 import { ChangeStateBadge } from './badges.tsx';
 import { ChangeContent } from './content.tsx';
@@ -31,6 +33,8 @@ const Signatures = ({ no, state }: { no: string; state: string }) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
   const { data, error } = useQuery({ ...approvalQuery(no), refetchInterval: state === 'approving' && 5_000 });
+  // The approval of an upgrade for several customers names them all, so only staff read it.
+  if (error instanceof ApiError && error.status === 404) return null;
   return (
     <Section
       title={t('approval.signatures')}
@@ -70,7 +74,7 @@ const Outcome = ({ change: { checks, rollback, effectiveness } }: { change: Chan
             {t(`checkKind.${kind}`)}
           </Text>
           <Text size="sm" c="dimmed">
-            {note}
+            {note && explain(note)}
           </Text>
         </Group>
       ))}
@@ -141,6 +145,9 @@ export const ChangePage = () => {
               <ChangeContent change={change} />
             </Section>
             <Outcome change={change} />
+            {source?.type === 'upgrade' && customer !== undefined
+              ? change.sites.map((site) => <ReportsAtSite key={site} no={source.id} site={site} />)
+              : null}
           </Stack>
         </Grid.Col>
         <Grid.Col span={{ base: 12, md: 4 }}>

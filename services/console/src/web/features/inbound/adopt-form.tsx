@@ -1,5 +1,7 @@
 /** Turns a message or a call into a ticket, or adds it to one. */
+
 import type { InboundMessage, Sender } from '@perennial/client/client';
+import { isPublicMailDomain } from '@perennial/domain/inbound/mail-domain';
 import { impacts, urgencies } from '@perennial/domain/ticket/rules';
 import { inboundMessages } from '@perennial/messages/inbound';
 import { useQueryClient } from '@tanstack/react-query';
@@ -16,6 +18,8 @@ type Props = {
   sender: Partial<Sender> | undefined;
   /** Whether there is an address that could be linked to the customer. */
   isNewAddress: boolean;
+  /** Of a verified mail's sender. */
+  domain?: string | undefined;
   ticket?: string | undefined;
   /** A forwarded text, from which the agent can remove what the colleague added. */
   publicText?: string | undefined;
@@ -32,6 +36,7 @@ export const AdoptForm = ({
   channel,
   sender,
   isNewAddress,
+  domain,
   ticket,
   publicText,
   tickets = [],
@@ -132,12 +137,30 @@ export const AdoptForm = ({
       initially: 'true',
       when: () => isNewAddress,
     },
+    {
+      kind: 'flag',
+      name: 'rememberDomain',
+      label: s('adopt.rememberDomain', { domain: domain ?? '' }),
+      when: () => isNewAddress && domain !== undefined && !isPublicMailDomain(domain),
+    },
   ];
   const bodyOf = (values: Values): object => {
     const shown = shownOf(fields, values).map(({ name }) => name);
-    const { target: _, remember, [`site.${values.customer}`]: site, ...body } = given(values, ...shown);
+    const {
+      target: _,
+      remember,
+      rememberDomain,
+      [`site.${values.customer}`]: site,
+      ...body
+    } = given(values, ...shown);
     const text = body.text === publicText ? undefined : body.text;
-    return { ...body, text, site, remember: remember === 'true' };
+    return {
+      ...body,
+      text,
+      site,
+      remember: remember === 'true',
+      ...(rememberDomain === 'true' && { rememberDomain: true }),
+    };
   };
   return (
     <FieldsForm

@@ -1,1 +1,2 @@
 export { Original } from './original.tsx';
+export { NoOutageButton, OutageReviews } from './review.tsx';

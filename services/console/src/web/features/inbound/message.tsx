@@ -1,20 +1,25 @@
 /** One inbound message, with what an agent can do about it. */
+
 import { Alert, Anchor, Badge, Divider, Group, Image, Paper, Stack, Text, Title } from '@mantine/core';
 import type { InboundMessage } from '@perennial/client/client';
+import { mailDomainOf } from '@perennial/domain/inbound/mail-domain';
 import { inboundMessages } from '@perennial/messages/inbound';
 import { useQuery } from '@tanstack/react-query';
 import { postDynamicForm, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
+import { TextLink } from '../../parts/links.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { AdoptForm } from './adopt-form.tsx';
 import classes from './inbound.module.css';
 import { Original } from './original.tsx';
 import { inboundKey, messageQuery } from './queries.ts';
+import { Review } from './review.tsx';
 import { isInReview, useHeadline } from './row.tsx';
 
 const previewable = /^image\/(png|jpeg|gif|webp)$/;
@@ -59,28 +64,6 @@ const Dismiss = ({ id, triage }: InboundMessage) => {
   );
 };
 
-const Review = ({ id }: InboundMessage) => {
-  const s = useMessages(inboundMessages);
-  return (
-    <Group gap="sm">
-      <DialogButton
-        label={s('review.confirm')}
-        intro={<Text size="sm">{s('review.confirmHint')}</Text>}
-        form={{ fields: [], bodyOf: () => ({}) }}
-        send={(body) => postForm('/v1/inbound/{id}/confirm-outage', { params: { id }, body })}
-        changes={inboundKey}
-      />
-      <DialogButton
-        label={s('review.noOutage')}
-        intro={<Text size="sm">{s('review.dismissHint')}</Text>}
-        form={{ fields: [], bodyOf: () => ({ reason: s('review.noOutage') }) }}
-        send={(body) => postForm('/v1/inbound/{id}/dismiss', { params: { id }, body })}
-        changes={inboundKey}
-      />
-    </Group>
-  );
-};
-
 /** Written by a colleague, as opposed to a customer's mail that one forwarded. */
 const isColleagues = ({ triage, forwardedBy }: InboundMessage): boolean =>
   (triage?.reason === 'fromStaff' || triage?.reason === 'maybeAutomatic') && !forwardedBy;
@@ -88,6 +71,7 @@ const isColleagues = ({ triage, forwardedBy }: InboundMessage): boolean =>
 const Outcome = ({ message }: { message: InboundMessage }) => {
   const s = useMessages(inboundMessages);
   const nameOf = useNameOf();
+  const { can } = useMe();
   const { outcome, triage, ticket, automatic, bounce, pagedAt } = message;
   if ((outcome === 'triage' || isInReview(message)) && triage)
     return (
@@ -101,6 +85,16 @@ const Outcome = ({ message }: { message: InboundMessage }) => {
           .filter(Boolean)
           .join(' ')}{' '}
         {ticket ? <SubjectLink type="ticket" id={ticket} /> : null}
+        {triage.detailCode === 'contract.noneInForce' && can('contract.write') ? (
+          <TextLink
+            to="/contracts/new"
+            search={{ forCustomer: message.sender?.customer }}
+            size="sm"
+            underline="always"
+          >
+            {s('message.addContract')}
+          </TextLink>
+        ) : null}
       </Alert>
     );
   const notes = [
@@ -171,7 +165,7 @@ export const MessageView = ({ id }: { id: string }) => {
         ) : null}
         {message.attachments.length > 0 ? <Attachments {...message} /> : null}
         {message.original || message.quoted ? <Original id={id} /> : null}
-        {isInReview(message) ? <Review {...message} /> : null}
+        {isInReview(message) ? <Review id={id} changes={inboundKey} /> : null}
         {outcome === 'triage' || outcome === 'ignored' || outcome === 'bounce' ? (
           <>
             <Divider />
@@ -184,6 +178,7 @@ export const MessageView = ({ id }: { id: string }) => {
                 !isColleagues(message) &&
                 triage?.reason !== 'severalCustomers'
               }
+              domain={channel === 'email' && from.verified ? mailDomainOf(from.address) : undefined}
               ticket={triage?.reason === 'afterClosing' ? undefined : message.ticket}
               publicText={forwardedBy && text}
               send={(body) => postDynamicForm('/v1/inbound/{id}/adopt', { params: { id }, body })}

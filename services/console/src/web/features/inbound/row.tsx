@@ -3,6 +3,7 @@ import type { InboundMessage } from '@perennial/client/client';
 import { inboundMessages } from '@perennial/messages/inbound';
 import {
   IconBrandWechat,
+  IconBrowser,
   IconMail,
   IconMessageChatbot,
   IconPhone,
@@ -19,6 +20,7 @@ const icons = {
   'email': IconMail,
   'wecom': IconBrandWechat,
   'phone': IconPhone,
+  'portal': IconBrowser,
   'chatbot': IconMessageChatbot,
   'self-diagnosis': IconStethoscope,
 };
@@ -30,6 +32,8 @@ export const isInReview = ({ triage }: InboundMessage): boolean =>
 export const useHeadline = (): ((message: InboundMessage) => string) => {
   const s = useMessages(inboundMessages);
   return ({ subject, text, triage, attachments }) =>
+    // The subject of a reply does not say what sounded like an outage.
+    (triage?.reason === 'maybeOutage' && `${subject ?? ''} ${text}`.trim().slice(0, 200)) ||
     subject ||
     text.trim().split('\n')[0]?.slice(0, 80) ||
     attachments[0]?.name ||

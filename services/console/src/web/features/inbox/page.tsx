@@ -12,6 +12,7 @@ import { Note } from '../../parts/note.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import classes from './inbox.module.css';
+import { TeamLoad } from './load.tsx';
 import { firstItems, useInbox } from './queries.ts';
 import { Rows } from './rows.tsx';
 import { SnoozeMenu, useMark } from './snooze.tsx';
@@ -39,6 +40,7 @@ const Items = ({ view, owner }: { view: (typeof views)[number]; owner: string | 
   return (
     <Stack gap="xs">
       {failure}
+      {data.load ? <TeamLoad load={data.load} /> : null}
       {marking.error ? <Refusal error={marking.error} /> : null}
       {[...Map.groupBy(items, ({ urgency }) => urgency)].map(([urgency, own]) => (
         <section key={urgency}>

@@ -7,6 +7,7 @@ import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { errorText } from '../../parts/state.tsx';
+import { NoOutageButton } from '../inbound/index.ts';
 import { QuickView } from '../ticket/index.ts';
 import classes from './inbox.module.css';
 
@@ -66,6 +67,7 @@ export const RowAction = ({
   const label = s(`action.${shown}`);
   if (shown === 'take' && kind === 'ticket' && can('command:assign'))
     return <Take no={no} customer={customer} />;
+  if (shown === 'judge') return <NoOutageButton id={no} size={look.size} />;
   if (shown === 'wait' || (kind !== 'ticket' && kind !== 'mention'))
     return <span className={classes.action}>{label}</span>;
   return (

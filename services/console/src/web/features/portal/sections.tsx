@@ -151,6 +151,9 @@ export const OpenTickets = () => {
               {ticket.no}
             </Text>{' '}
             {ticket.title}
+            <Text span size="xs" c="dimmed" ml={6}>
+              {ticket.requester}
+            </Text>
           </TextLink>
           <Group flex="none" gap={4} maw="65%" justify="flex-end">
             <TurnBadge turn={ticket.turn} />

@@ -54,6 +54,14 @@ export const customers = (context: Context): Description<'customers'> => {
       { kind: 'pick', name: 'locale', label: s('field.language'), choices: languages, half },
       contactsField(context),
       {
+        kind: 'line',
+        name: 'mailDomains',
+        label: s('customers.mailDomains'),
+        hint: s('customers.mailDomainsHint'),
+        codec: commaList,
+        optional,
+      },
+      {
         kind: 'heading',
         name: 'defaults',
         label: s('customers.defaults'),

@@ -3,7 +3,7 @@
 import type { ClockExplanation, TicketDetail, TimelineEvent } from '@perennial/client/client';
 import type { PostedCommand } from '@perennial/domain/ticket/rules';
 import { queryOptions, useMutation, useMutationState, useQueryClient } from '@tanstack/react-query';
-import { api, postDynamicForm } from '../../api/client.ts';
+import { api, background, postDynamicForm } from '../../api/client.ts';
 import { fetchAllPages } from '../../api/paging.ts';
 import { queries } from '../../api/reporting.ts';
 import { plansKey } from './plan/query.ts';
@@ -25,6 +25,19 @@ export const timelineQuery = (no: string) =>
       fetchAllPages((page) =>
         api.get('/v1/tickets/{no}/timeline', { params: { no }, query: { limit: 500, ...page }, signal }),
       ),
+  });
+
+/** A delivery is no event of the ticket, so the live updates do not announce it. */
+export const deliveriesQuery = (no: string, updatedAt: string) =>
+  queryOptions({
+    queryKey: [...keyOf(no), 'deliveries'],
+    queryFn: ({ signal }) =>
+      api.get('/v1/tickets/{no}/deliveries', { params: { no }, headers: background, signal }),
+    // The newest event's messages are queued a moment after it.
+    refetchInterval: ({ state }) =>
+      state.data?.items.some((one) => one.state === 'sending') || Date.now() - Date.parse(updatedAt) < 6_000
+        ? 2_000
+        : false,
   });
 
 export const explanationQuery = (no: string, clock: string) =>

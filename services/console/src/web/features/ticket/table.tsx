@@ -1,4 +1,4 @@
-import { Anchor, Badge, Box, Checkbox, Group, Table, Text } from '@mantine/core';
+import { Anchor, Badge, Checkbox, Group, Table, Text } from '@mantine/core';
 import { maxBulkTickets } from '@perennial/domain/ticket/rules';
 import { Link } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
@@ -26,6 +26,9 @@ const columns = [
 type Column = (typeof columns)[number];
 
 const shownTags = 2;
+
+/** On a phone, the title's cell has the state and the time that is left. */
+const shownFrom = (column: Column) => (['number', 'level', 'title'].includes(column) ? undefined : 'sm');
 
 const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
   const nameOf = useNameOf();
@@ -56,12 +59,15 @@ const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
             {ticket.title}
           </Text>
           <Group gap={5}>
-            <Box hiddenFrom="sm" lh={1}>
+            <Group hiddenFrom="sm" gap={5}>
+              <StateBadge ticket={ticket} />
               <ClockChip ticket={ticket} />
-            </Box>
+            </Group>
             <TurnBadge turn={ticket.turn} />
-            <Text size="xs" c="dimmed">
-              {ticket.isModuleUnknown ? null : nameOf('modules', ticket.module)}
+            <Text size="xs" c="dimmed" translate="no">
+              {[ticket.requester, !ticket.isModuleUnknown && nameOf('modules', ticket.module)]
+                .filter(Boolean)
+                .join(' · ')}
             </Text>
             {ticket.tags?.slice(0, shownTags).map((tag) => (
               <Badge key={tag} size="xs" variant="default" fw={450} translate="no">
@@ -101,7 +107,7 @@ export const TicketTable = ({ tickets, without = [], selection }: Props) => {
   const shown = columns.filter((column) => !without.includes(column));
   const selected = selection?.selected ?? [];
   return (
-    <Table.ScrollContainer minWidth={480}>
+    <Table.ScrollContainer minWidth={300}>
       <Table verticalSpacing={5} highlightOnHover>
         <Table.Thead>
           <Table.Tr>
@@ -121,7 +127,7 @@ export const TicketTable = ({ tickets, without = [], selection }: Props) => {
               </Table.Td>
             ) : null}
             {shown.map((column) => (
-              <Table.Th key={column}>
+              <Table.Th key={column} visibleFrom={shownFrom(column)}>
                 {column === 'opened' ? t('ticket.opened') : t(`common.${column}`)}
               </Table.Th>
             ))}
@@ -148,7 +154,12 @@ export const TicketTable = ({ tickets, without = [], selection }: Props) => {
                 </Table.Td>
               ) : null}
               {shown.map((column) => (
-                <Table.Td key={column} fz="sm" data-whole={column === 'title' ? undefined : true}>
+                <Table.Td
+                  key={column}
+                  visibleFrom={shownFrom(column)}
+                  fz="sm"
+                  data-whole={column === 'title' ? undefined : true}
+                >
                   <Cell column={column} ticket={ticket} />
                 </Table.Td>
               ))}

@@ -58,7 +58,16 @@ const aimOf = (clock: OracleClock, facts: Facts): { dueAt: number | null; target
   const targetMs = measure(listed, start, planned, []);
   if (pausedSince(rests) < planned) return { targetMs, dueAt: null };
   const lost = targetMs - measure(listed, start, planned, rests);
-  return { targetMs, dueAt: lost === 0 ? planned : reach(listed, start, targetMs, rests) };
+  if (lost > 0) return { targetMs, dueAt: reach(listed, start, targetMs, rests) };
+  // No open time was lost. If the deadline fell into a pause, the wall time that was left follows it.
+  let pausedAt = planned;
+  for (const { from, to = Infinity } of rests.toSorted((a, b) => b.from - a.from))
+    if (from < pausedAt && to >= pausedAt) pausedAt = from;
+  const always = listedOf({ kind: '24x7' });
+  return {
+    targetMs,
+    dueAt: pausedAt < planned ? reach(always, pausedAt, planned - pausedAt, rests) : planned,
+  };
 };
 
 /** The clock's expected state at `now`. */

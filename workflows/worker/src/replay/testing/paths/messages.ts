@@ -75,6 +75,21 @@ export const messages: Path[] = [
     },
   },
   {
+    name: 'undelivered-resent-and-rated',
+    shows: ['resolved', 'delivery-failed', 'delivery-settled', 'accepted'],
+    play: async (stage) => {
+      const ticket = await openTicket(stage, { level: 'P3' });
+      const recipient = 'qa@acme.example';
+      await ticket.say('answer', { text: 'Use Export' });
+      const missed = { delivery: 'answer', at: 0, isOwed: true };
+      await ticket.say('delivery-failed', { recipient, error: '550', missed });
+      await ticket.say('delivery-settled', { recipient, deliveries: ['answer'], isResent: true });
+      await ticket.say('accept', {}, { actor: customer });
+      await ticket.say('rate', { rating: 4 }, { actor: customer });
+      return ticket;
+    },
+  },
+  {
     name: 'organised-and-merged',
     shows: [
       'assigned',

@@ -8,7 +8,7 @@ import type { ReplyOutcome } from '@perennial/domain/ticket/rules';
 import { automationPages } from '@perennial/features/automation/messages';
 import { IconCircleCheck, IconHourglass, IconLock, IconSend2 } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { problemOf } from '../../../api/client.ts';
 import { useEntries } from '../../../api/directory.ts';
 import { useMe } from '../../../api/me.ts';
@@ -28,7 +28,7 @@ import { mentionsIn } from './mentions.ts';
 import { MessageInput } from './message-input.tsx';
 import { ReplyPicker } from './reply-picker.tsx';
 import { ResponseOffer } from './response-offer.tsx';
-import { isBlank, useDraft } from './use-draft.ts';
+import { isBlank, isSentAs, useDraft } from './use-draft.ts';
 import { useReplyPlans } from './use-reply-plans.ts';
 
 export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: readonly TimelineEvent[] }) => {
@@ -51,6 +51,13 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
     (event) => event.seq > seenSeq && event.actor.id !== me.id && !isRule(event.actor) && isWriting(event),
   );
   const isOvertaken = isAgent && !isBlank(draft) && unseen.length > 0;
+  // A reload may come between the server's receipt of the message and its response.
+  const isSent =
+    !isPending &&
+    events.some((event) => event.seq > seenSeq && event.actor.id === me.id && isSentAs(draft, event));
+  useEffect(() => {
+    if (isSent) edit(() => ({ text: '', picked: [], macro: undefined, files: [] }));
+  });
   const isComplete = mayWrite && !isBlank(draft) && uploads.pending === 0;
 
   const { data: replies } = useQuery({ ...savedRepliesQuery, enabled: isAgent });

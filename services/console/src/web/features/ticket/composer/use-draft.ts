@@ -1,6 +1,7 @@
-import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+import { attachmentsOf, isWriting, type MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import { useMe } from '../../../api/me.ts';
 import { useStoredDraft } from '../../../parts/drafts.ts';
+import type { TimelineEvent } from '../queries.ts';
 
 export type Draft = {
   text: string;
@@ -17,6 +18,14 @@ export type Draft = {
 };
 
 export const isBlank = ({ text, files }: Draft): boolean => text.trim() === '' && files.length === 0;
+
+/** Whether the event has exactly this draft. */
+export const isSentAs = (draft: Draft, event: TimelineEvent): boolean =>
+  !isBlank(draft) &&
+  isWriting(event) &&
+  (event.data.text ?? event.data.summary ?? event.data.plan) === draft.text.trim() &&
+  attachmentsOf(event).length === draft.files.length &&
+  (event.visibility === 'internal') === draft.isNote;
 
 /** One draft per user and ticket. `lastSeq` is the last event on the page now. */
 export const useDraft = (no: string, lastSeq: number) => {

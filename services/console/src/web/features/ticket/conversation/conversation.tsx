@@ -18,6 +18,7 @@ import { useAuthorOf, useNamesOn } from '../detail/names.ts';
 import { Files } from '../files/files.tsx';
 import { type TicketDetail, type TimelineEvent, ticketQuery, timelineQuery } from '../queries.ts';
 import classes from './conversation.module.css';
+import { DeliveryStates, deliveriesOf, useDeliveries } from './delivery-states.tsx';
 import { EventLines } from './event-lines.tsx';
 import { LinkedText } from './linked-text.tsx';
 import { Details, Message } from './message.tsx';
@@ -58,6 +59,7 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
   const seesOriginals = useMe().can('inbound.read');
   const { no, requester, context, inbound } = ticket;
   const { data: events, error, refetch } = useQuery(timelineQuery(no));
+  const deliveries = useDeliveries(ticket)?.items ?? [];
   if (!events) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
 
   const cardOf = (event: TimelineEvent): ReactNode => {
@@ -65,7 +67,8 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
     const isRequester = kind === 'message-received' || actor.role.startsWith('customer');
     const tone =
       visibility === 'internal' && isMessage(kind) ? 'internal' : isRequester ? 'requester' : 'staff';
-    const head = { author: authorOf(event), at, tone } as const;
+    const footer = <DeliveryStates deliveries={isRequester ? [] : deliveriesOf(event, events, deliveries)} />;
+    const head = { author: authorOf(event), at, tone, footer } as const;
     if (isMessage(kind)) {
       const channel = messageChannels.find((one) => one === event.data.channel);
       const recorded = channel && {

@@ -42,6 +42,8 @@ const icons: Partial<Record<EventKind, TablerIcon>> = {
   'clock-warning': IconAlarm,
   'clock-breached': IconAlertTriangle,
   'check-failed': IconAlertTriangle,
+  'delivery-failed': IconAlertTriangle,
+  'delivery-settled': IconMail,
   'escalated': IconTrendingUp,
   'approved': IconCircleCheck,
   'resolved': IconCircleCheck,
@@ -51,7 +53,8 @@ const icons: Partial<Record<EventKind, TablerIcon>> = {
   'cancelled': IconCircleX,
 };
 
-const isAlarm = ({ kind }: TimelineEvent): boolean => kind === 'clock-breached' || kind === 'check-failed';
+const isAlarm = ({ kind }: TimelineEvent): boolean =>
+  ['clock-breached', 'check-failed', 'delivery-failed'].includes(kind);
 
 /** Of a longer run, only the last events and the breaches are shown at first. */
 const longRun = 6;

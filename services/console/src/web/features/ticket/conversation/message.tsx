@@ -16,9 +16,10 @@ type Props = {
   isUnverified?: boolean | undefined;
   tone: 'requester' | 'staff' | 'internal';
   children: ReactNode;
+  footer?: ReactNode;
 };
 
-export const Message = ({ author, caption, at, tone, isUnverified, children }: Props) => {
+export const Message = ({ author, caption, at, tone, isUnverified, children, footer }: Props) => {
   const t = useT();
   return (
     <li>
@@ -40,6 +41,7 @@ export const Message = ({ author, caption, at, tone, isUnverified, children }: P
           <When at={at} />
         </div>
         {children}
+        {footer}
       </article>
     </li>
   );

@@ -20,6 +20,7 @@ const isDirect = (command: Command): command is Direct => direct.some((one) => o
 
 /** The most frequent first. */
 const menu: readonly Command[] = [
+  'rate',
   'reopen',
   'close',
   'assign',

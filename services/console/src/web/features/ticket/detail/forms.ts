@@ -19,6 +19,23 @@ const reasoned = (t: Translate): Form => ({
   bodyOf: (values) => given(values, 'reason'),
 });
 
+const feedback = (t: Translate): Form => ({
+  fields: [
+    {
+      kind: 'choice',
+      name: 'rating',
+      label: t('ticketForm.rating'),
+      choices: ['1', '2', '3', '4', '5'].map((value) => ({ value, label: value })),
+      optional: true,
+    },
+    { kind: 'text', name: 'note', label: t('ticketForm.comment'), optional: true },
+  ],
+  bodyOf: ({ rating = '', ...values }) => ({
+    ...given(values, 'note'),
+    ...(rating === '' ? {} : { rating: Number(rating) }),
+  }),
+});
+
 /** The others have no fields, or are given in the composer or the side panel. */
 export const formsFor = (t: Translate, { ticket, me, clockName, siblings, plan }: FormContext) =>
   ({
@@ -122,22 +139,8 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings, plan }
       fields: [{ kind: 'text', name: 'note', label: t('ticketForm.description') }],
       bodyOf: (values) => given(values, 'note'),
     },
-    'accept': {
-      fields: [
-        {
-          kind: 'choice',
-          name: 'rating',
-          label: t('ticketForm.rating'),
-          choices: ['1', '2', '3', '4', '5'].map((value) => ({ value, label: value })),
-          optional: true,
-        },
-        { kind: 'text', name: 'note', label: t('ticketForm.comment'), optional: true },
-      ],
-      bodyOf: ({ rating = '', ...values }) => ({
-        ...given(values, 'note'),
-        ...(rating === '' ? {} : { rating: Number(rating) }),
-      }),
-    },
+    'accept': feedback(t),
+    'rate': feedback(t),
     'close': close(t, ticket),
     'reopen': reasoned(t),
     'cancel': reasoned(t),

@@ -13,6 +13,7 @@ import { useLocale, useT } from '../../../i18n/hooks.ts';
 import { LevelBadge } from '../../../parts/level-badge.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { EvidencePanel } from '../../collector/index.ts';
+import { OutageReviews } from '../../inbound/index.ts';
 import { Composer } from '../composer/composer.tsx';
 import { Conversation } from '../conversation/conversation.tsx';
 import { clockMs, useTicketChanges } from '../live.ts';
@@ -27,6 +28,7 @@ import { Waits } from './pending.tsx';
 import { Questions } from './questions.tsx';
 import { SidePanel } from './side-panel.tsx';
 import { Steps } from './steps.tsx';
+import { Undelivered } from './undelivered.tsx';
 
 const { useParams } = getRouteApi('/tickets/$no');
 
@@ -74,6 +76,8 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
       </div>
       <div className={classes.main}>
         <PagingBanner ticket={ticket} />
+        <OutageReviews ticket={no} />
+        <Undelivered ticket={ticket} />
         <Waits ticket={ticket} />
         <EvidencePanel ticket={ticket} />
         <Questions ticket={ticket} />

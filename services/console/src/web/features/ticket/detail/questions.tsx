@@ -46,8 +46,10 @@ export const Questions = ({ ticket }: { ticket: TicketDetail }) => {
   const values = { ...ticket, dataScope: ticket.context.dataScope };
 
   const questionOf = (field: SourcedField) => {
+    // Below P1, an outage that was read from the text is not what anybody believes.
+    const isDoubted = field === 'impact' && ticket.impact === 'site' && ticket.level !== 'P1';
     const guess =
-      sources[field] === 'inferred'
+      sources[field] === 'inferred' && !isDoubted
         ? answers[field].find(({ body }) => body[field] === values[field])
         : undefined;
     const shown = guess ? [guess] : answers[field].slice(0, maxButtons);

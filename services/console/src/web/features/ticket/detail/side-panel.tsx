@@ -1,7 +1,9 @@
+import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import { useMe } from '../../../api/me.ts';
 import { SimilarRecords } from '../../article/index.ts';
 import { SupportPanel } from '../../field-work/index.ts';
 import { useDraft } from '../composer/use-draft.ts';
+import { withFile } from '../files/use-uploads.ts';
 import type { TicketDetail } from '../queries.ts';
 import { Clocks } from './clocks.tsx';
 import { Properties } from './facts.tsx';
@@ -15,7 +17,8 @@ import { RequestDetails } from './request-details.tsx';
 /** A component of its own, because it renders again with each keystroke in the reply box. */
 const Suggestions = ({ ticket }: { ticket: TicketDetail }) => {
   const [, edit] = useDraft(ticket.no, ticket.seq);
-  const insert = (more: string): void => edit(({ text }) => ({ text: `${text}\n\n${more}`.trim() }));
+  const insert = (more: string, added: MessageAttachment[]): void =>
+    edit(({ text, files }) => ({ text: `${text}\n\n${more}`.trim(), files: added.reduce(withFile, files) }));
   return (
     <SimilarRecords
       no={ticket.no}

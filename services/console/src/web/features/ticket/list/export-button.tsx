@@ -1,37 +1,26 @@
 import { Button, Text } from '@mantine/core';
-import { endedStates, openStates } from '@perennial/domain/ticket/rules';
 import { automationPages } from '@perennial/features/automation/messages';
 import { useMutation } from '@tanstack/react-query';
 import { api } from '../../../api/client.ts';
-import { useMe } from '../../../api/me.ts';
 import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { download } from '../../../parts/download.ts';
 import { errorText } from '../../../parts/state.tsx';
-import type { TicketsSearch } from './search.ts';
+import { statesOf, type TicketsSearch } from './search.ts';
 
 /** Downloads every ticket that the list's filters select. */
 export const ExportButton = ({ search }: { search: TicketsSearch }) => {
   const t = useT();
   const s = useMessages(automationPages);
-  const { closed, level, customer, site, module, assignee, tag, sla, requestType, field } = search;
-  const state = (closed ? endedStates : openStates).join();
-  const query = {
-    state,
-    level: level?.join(),
-    customer,
-    site,
-    module,
-    assignee,
-    tag,
-    sla,
-    requestType,
-    field,
-  };
+  const { closed: _, level, ...filter } = search;
+  const query = { ...filter, state: statesOf(search).join(), level: level?.join(), format: 'xlsx' } as const;
   const { mutate, isPending, error } = useMutation({
     mutationFn: async () =>
-      download('tickets.csv', await api.get('/v1/ticket-export/table', { query }), 'text/csv'),
+      download(
+        'tickets.xlsx',
+        await api.get('/v1/ticket-export/table', { query }),
+        'application/octet-stream',
+      ),
   });
-  if (!useMe().can('ticket.export')) return null;
   return (
     <>
       {error ? (

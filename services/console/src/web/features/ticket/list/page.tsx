@@ -1,8 +1,7 @@
 /** The ticket list: open tickets by time to breach, or closed ones. */
 
-import { Group, SegmentedControl, Select, Stack, Text } from '@mantine/core';
+import { Chip, Group, SegmentedControl, Select, Stack, Text } from '@mantine/core';
 import { clockStates } from '@perennial/domain/sla/rules';
-import { endedStates } from '@perennial/domain/ticket/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -21,7 +20,7 @@ import { NewTicketButton } from '../new-button.tsx';
 import { TicketTable } from '../table.tsx';
 import { CustomFilters } from './custom-filters.tsx';
 import { ExportButton } from './export-button.tsx';
-import type { TicketsSearch } from './search.ts';
+import { statesOf, type TicketsSearch } from './search.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/tickets');
 
@@ -32,11 +31,11 @@ const useTickets = ({ closed, ...filter }: TicketsSearch) => {
     enabled: !closed,
     refetchInterval: clockMs,
   });
-  const input = { ...filter, state: [...endedStates] };
+  const input = { ...filter, state: statesOf({ closed }) };
   const past = usePagedList({
     queryKey: [...queries.tickets.list.pathKey(), 'closed', input],
     fetchPage: (position, signal) => reporting.tickets.list.query({ ...input, ...position }, { signal }),
-    enabled: closed === true,
+    enabled: closed !== undefined,
   });
   return closed ? { query: past, open: undefined } : { query: open, open: open.data };
 };
@@ -51,7 +50,8 @@ export const TicketsPage = () => {
   // Only what is on the page counts, so a filter never hides a ticket that a command would change.
   const selected = picked.filter((no) => query.data?.items.some((ticket) => ticket.no === no));
   const selection = useMe().can('ticket.bulk') ? { selected, onChange } : undefined;
-  const isCustomer = useMe().customer !== undefined;
+  const { customer, email } = useMe();
+  const isCustomer = customer !== undefined;
   const { closed, sla, ...filter } = search;
   const kept = { ...(closed ? { closed } : {}), ...(sla ? { sla } : {}) };
   return (
@@ -69,13 +69,16 @@ export const TicketsPage = () => {
         <SegmentedControl
           size="xs"
           aria-label={t('ticketList.filter')}
-          value={closed ? 'closed' : 'open'}
+          value={closed === true ? 'closed' : (closed ?? 'open')}
           onChange={(value) =>
-            void navigate({ search: value === 'closed' ? { ...filter, closed: true } : { ...filter } })
+            void navigate({
+              search: value === 'open' ? filter : { ...filter, closed: value === 'closed' || 'all' },
+            })
           }
           data={[
             { value: 'open', label: t('ticketList.open') },
             { value: 'closed', label: t('ticketList.closed') },
+            { value: 'all', label: t('ticketList.all') },
           ]}
         />
         {open === undefined ? null : (
@@ -89,6 +92,18 @@ export const TicketsPage = () => {
           filter={filter}
           onChange={(next) => void navigate({ search: { ...next, ...kept }, replace: true })}
         />
+        {isCustomer && email ? (
+          <Chip
+            size="xs"
+            variant="outline"
+            checked={filter.requester === email}
+            onChange={(isMine) =>
+              void navigate({ search: { ...search, requester: isMine ? email : undefined }, replace: true })
+            }
+          >
+            {t('ticketList.mine')}
+          </Chip>
+        ) : null}
         <Select
           size="xs"
           w={150}
@@ -121,7 +136,7 @@ export const TicketsPage = () => {
             selection={selection}
             without={[
               ...(isCustomer ? (['customer', 'assignee'] as const) : []),
-              ...(closed ? (['timeLeft'] as const) : []),
+              ...(closed === true ? (['timeLeft'] as const) : []),
             ]}
           />
         )}
