@@ -20,6 +20,12 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.15"
       - run: .ci/run
 
   all:
@@ -32,6 +38,12 @@ jobs:
         piece: [1, 2, 3, 4, 5, 6]
     steps:
       - uses: actions/checkout@v5
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.15"
       - run: .ci/run test:all --shard ${{ matrix.piece }}/${{ strategy.job-total }}
 
   soak:
@@ -47,4 +59,10 @@ jobs:
         with:
           # The tests of Perennial's own upgrade build earlier releases from their commits.
           fetch-depth: 0
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.15"
       - run: .ci/run test:soak --shard ${{ matrix.piece }}/${{ strategy.job-total }}

@@ -1,7 +1,7 @@
 # In the root of a checkout:
 #   npm pack && docker build -f deploy/image/Dockerfile -t perennial:0.4.0 .
 # For linux/amd64: the browser that prints PDFs is built for it alone.
-ARG NODE_IMAGE=node:24.21.0-bookworm-slim
+ARG NODE_IMAGE=node:26.15.1-bookworm-slim
 
 FROM --platform=linux/amd64 ${NODE_IMAGE} AS install
 ARG NPM_CONFIG_REGISTRY=https://registry.npmjs.org/

@@ -1,14 +1,14 @@
 #!/bin/sh
 # Installs the packed package into PREFIX. The image, the offline bundle and servers without containers all use it.
-# Needs Node 24 and npm on PATH.
+# Needs Node 26 and npm on PATH.
 set -eu
 
 if [ $# -ne 2 ] || [ ! -f "$1" ]; then
   echo 'usage: install.sh perennial-VERSION.tgz PREFIX' >&2
   exit 2
 fi
-if [ "$(node -p 'Number.parseInt(process.versions.node, 10)')" -lt 24 ]; then
-  echo "Perennial needs Node 24 or newer, but the node on PATH is $(node --version)" >&2
+if [ "$(node -p 'Number.parseInt(process.versions.node, 10)')" -lt 26 ]; then
+  echo "Perennial needs Node 26 or newer, but the node on PATH is $(node --version)" >&2
   exit 2
 fi
 umask 022

@@ -7,9 +7,9 @@ export const systemWarnings = (platform: string, nodeVersion: string): string[] 
       'On Windows the site agent runs probes only. Scripts, built-in backups and drills need Linux.',
     ];
   return [
-    ...(major < 24
+    ...(major < 26
       ? [
-          `The site agent needs Node 24, but this is Node ${nodeVersion}. Node 24 needs glibc 2.28, which CentOS 7 lacks.`,
+          `The site agent needs Node 26, but this is Node ${nodeVersion}. Node 26 needs glibc 2.28, which CentOS 7 lacks.`,
         ]
       : []),
     ...(platform === 'linux' ? [] : [`Upgrades and drills need Linux, but this is ${platform}.`]),

@@ -1,4 +1,4 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { fileURLToPath } from 'node:url';
@@ -15,9 +15,12 @@ beforeAll(async () => {
 });
 afterAll(() => api.close());
 
-const outcome = async (node: string, argv: string[], env: Record<string, string> = {}) => {
+const outcome = async (argv: string[], env: Record<string, string> = {}) => {
   try {
-    const { stdout, stderr } = await promisify(execFile)(node, [bin, ...argv], { cwd: tmpdir(), env });
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, [bin, ...argv], {
+      cwd: tmpdir(),
+      env,
+    });
     return { code: 0, stdout, stderr };
   } catch (error) {
     if (!(error instanceof Error) || !('code' in error) || !('stderr' in error)) throw error;
@@ -28,7 +31,7 @@ const outcome = async (node: string, argv: string[], env: Record<string, string>
 test('the program runs from any folder with its settings from the environment', async () => {
   api.reply({ body: aTicket() });
   const env = { PERENNIAL_INTAKE: api.url, PERENNIAL_KEY: 'pk_env', LANG: 'zh_CN.UTF-8' };
-  const { code, stdout } = await outcome(process.execPath, ['ticket', 'show', 'T-1001'], env);
+  const { code, stdout } = await outcome(['ticket', 'show', 'T-1001'], env);
   expect(code).toBe(0);
   expect(stdout).toContain('客户');
   expect(api.seen[0]?.headers.authorization).toBe('Bearer pk_env');
@@ -36,7 +39,7 @@ test('the program runs from any folder with its settings from the environment', 
 
 test('--version prints the version only as the sole argument', async () => {
   const { version } = JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8'));
-  expect(await outcome(process.execPath, ['--version'])).toEqual({
+  expect(await outcome(['--version'])).toEqual({
     code: 0,
     stdout: `${version}\n`,
     stderr: '',
@@ -45,35 +48,20 @@ test('--version prints the version only as the sole argument', async () => {
   onTestFinished(() => other.close());
   other.reply({ body: {} });
   const env = { PERENNIAL_INTAKE: other.url, PERENNIAL_KEY: 'pk_env' };
-  await outcome(process.execPath, ['contract', 'show', 'acme', '--version', '3', '--json'], env);
+  await outcome(['contract', 'show', 'acme', '--version', '3', '--json'], env);
   expect(JSON.stringify(other.seen[0])).toMatch(/contracts\/acme.*version\D+3/);
 });
 
 test('the exit code of a refusal is the exit code of the process', async () => {
-  const { code, stderr } = await outcome(process.execPath, ['ticket', 'show', 'T-1001']);
+  const { code, stderr } = await outcome(['ticket', 'show', 'T-1001']);
   expect(code).toBe(2);
   expect(stderr).toContain('URL of intake');
 });
 
-const olderNode = (): string | undefined => {
-  for (const node of ['/usr/local/bin/node', '/usr/bin/node']) {
-    try {
-      const version = execFileSync(node, ['-p', 'process.versions.node'], { encoding: 'utf8' });
-      if (Number(version.split('.')[0]) < 22) return node;
-    } catch (error) {
-      if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT')) throw error;
-    }
-  }
-  return undefined;
-};
-const older = olderNode();
-
-test.skipIf(older === undefined)(
-  'an older Node (skipped where none is installed) hands over to the pinned one',
-  async () => {
-    const { code, stdout } = await outcome(older ?? '', ['ticket', '--help']);
-    expect(code).toBe(0);
-    expect(stdout).toContain('propose-fix');
-    expect((await outcome(older ?? '', ['ticket', 'show', 'T-1'])).code).toBe(2);
-  },
-);
+test('an older Node is refused by name', async () => {
+  const older = "data:text/javascript,Object.defineProperty(process.versions,'node',{value:'24.1.0'})";
+  expect(await outcome(['ticket', '--help'], { NODE_OPTIONS: `--import=${older}` })).toMatchObject({
+    code: 1,
+    stderr: 'Node 24.1.0 is too old.\nremedy: install Node 26 or newer\n',
+  });
+});

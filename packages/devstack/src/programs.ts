@@ -27,5 +27,5 @@ export const programPath = (key: DaemonKey): string => daemonBinary(toolsRoot(en
 
 /** The console and the workflow bundle, which the installed package ships built. @throws StartFailure */
 export const ensureBuilds = async (signal: AbortSignal): Promise<void> => {
-  if (!installed) await prebuild(rootOf(), process.execPath, signal).catch(asStartFailure);
+  if (!installed) await prebuild(rootOf(), signal).catch(asStartFailure);
 };

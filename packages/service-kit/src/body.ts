@@ -70,7 +70,7 @@ export const readBody = async <S extends z.ZodType>(c: Context, schema: S): Prom
 /** Parses the query. Each parameter may appear once, and errors have paths such as `/limit`. */
 export const readQuery = <S extends z.ZodType>(c: Context, schema: S): z.output<S> => {
   const repeated = Object.entries(c.req.queries()).flatMap(([name, values]): FieldFault[] =>
-    values.length === 1
+    values?.length === 1
       ? []
       : [{ path: pointer([name]), code: 'repeated', ...msg('input.repeatedParameter') }],
   );

@@ -1,6 +1,6 @@
 import { DomainError } from '@perennial/domain/errors';
 import { reasonIfChanged, reasonText } from '@perennial/domain/reason/schema';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Hono } from 'hono';
 import { expect, test } from 'vitest';
 import { z } from 'zod';

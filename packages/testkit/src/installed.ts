@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { environment } from '@perennial/devstack/env';
 import { rootOf } from '@perennial/devstack/here';
 
-/** A user's environment: the machine's own Node, and neither the checkout's programs nor any setting of Perennial. */
+/** A user's environment: neither the checkout's programs nor any setting of Perennial. */
 export const userEnv = (): Record<string, string> => ({
   ...Object.fromEntries(
     Object.entries(environment).filter(

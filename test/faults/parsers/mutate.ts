@@ -1,5 +1,5 @@
 /** Damages a sample file, as a broken download, another program or a person's edit would. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unzipSync, zipSync } from 'fflate';
 
 const maxBytes = 200_000;

@@ -1,5 +1,5 @@
 /** Fills in a request from its JSON Schema, so that a new route or field needs no code here. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isObject, type Json, type JsonObject } from '../json.ts';
 import { relative } from '../times.ts';
 import { send } from '../world/client.ts';

@@ -1,5 +1,5 @@
 /** Seeded draws. Each depends on what the product offers at that moment, so they are made one at a time. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { feeAmount, markerWord } from '../markers.ts';
 
 export type Dice = ReturnType<typeof diceFor>;

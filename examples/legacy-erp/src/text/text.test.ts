@@ -1,5 +1,5 @@
 import { toGbk } from '@perennial/connectors/database/gbk';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toCopyGbk } from '../write/lines.ts';
 import { creditCode } from './credit-code.ts';

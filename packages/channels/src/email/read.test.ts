@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { rawMail } from '@perennial/testkit/channels/raw-mail';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import PostalMime from 'postal-mime';
 import { describe, expect, test } from 'vitest';
 import { readMail } from './read.ts';

@@ -26,6 +26,7 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
   let database: ErpDatabase;
   let site: ScriptSite;
   let live: string;
+  let drills = 0;
 
   beforeAll(async () => {
     database = await startErpDatabase[engine]();
@@ -53,15 +54,13 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
       env: { DATABASE_URL: database.url },
       secrets: [],
     });
+    // The watchdog of the previous drill may outlive it by a second, and would adopt a folder of the same name.
+    const no = `DR-${++drills}`;
     const steps: DrillStep[] = [];
     for (const step of stepsOf(plan)) {
       if (step.id !== 'clean-up' && steps.some(({ outcome }) => outcome !== 'passed')) continue;
       const startedAt = Date.now();
-      const result = await runProbe(
-        checkOf(plan, step).probe,
-        { ask },
-        { inputs: inputsOf(plan, step, 'DR-1') },
-      );
+      const result = await runProbe(checkOf(plan, step).probe, { ask }, { inputs: inputsOf(plan, step, no) });
       steps.push({ ...step, ...readStep(result), startedAt, endedAt: Date.now() });
     }
     expect(readdirSync(scratch)).toEqual([]);

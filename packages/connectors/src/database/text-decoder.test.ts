@@ -1,5 +1,5 @@
 import { TextDecoder } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decoderOf } from './text-decoder.ts';
 

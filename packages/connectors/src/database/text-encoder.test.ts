@@ -1,5 +1,5 @@
 import { encodings } from '@perennial/domain/migration/plan/rules';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decoderOf } from './text-decoder.ts';
 import { encoderOf, newTextEncoder, Unwritable } from './text-encoder.ts';

@@ -11,7 +11,7 @@ export const installConda = (pin, { machine, scratch, into, final }) => {
   if (!installer.ok)
     throw new SetupFailure(
       `${pin.name} cannot be installed on ${machine}: py-rattler could not be downloaded`,
-      `check the network and that python3 is 3.10 or newer, or ${pin.remedy}`,
+      `check the network and that python3 is 3.15 or newer, or ${pin.remedy}`,
       installer.output,
     );
   const hash = pin.conda.sha256[machine];

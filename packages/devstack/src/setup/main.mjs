@@ -22,14 +22,13 @@ const installDaemons = async () => {
 };
 
 const setUp = async () => {
-  if (Number(process.versions.node.split('.')[0]) < 20)
-    throw new SetupFailure(`Node ${process.versions.node} is too old`, 'install Node 20 or newer');
+  if (Number(process.versions.node.split('.')[0]) < 26)
+    throw new SetupFailure(`Node ${process.versions.node} is too old`, 'install Node 26 or newer');
   installPackages(root);
   if (only) return;
   // The first start's downloads leave the processor mostly idle.
   const buildsMeanwhile = process.argv.includes('--build') && !existsSync(daemonBinary(root, 'temporal'));
-  const node = join(root, 'node_modules', 'node', 'bin', 'node');
-  await Promise.all([buildsMeanwhile && prebuild(root, node), installDaemons()]);
+  await Promise.all([buildsMeanwhile && prebuild(root), installDaemons()]);
 };
 
 await locked(join(root, '.devstack', 'setup.lock'), setUp).catch(report);

@@ -32,7 +32,7 @@ export const requirePip = (pin) => {
   const lacks = version.missing ? 'python3 is not installed' : 'python3 has no pip';
   throw new SetupFailure(
     `${pin.name} cannot be downloaded: ${lacks}`,
-    `install Python 3.10 or newer with pip (Debian/Ubuntu: apt-get install python3-pip), or ${pin.remedy}`,
+    `install Python 3.15 or newer with pip, or ${pin.remedy}`,
     version.missing ? '' : version.output,
   );
 };

@@ -1,2 +1,2 @@
-/** Builds nothing unless the sources have changed. `node` is the path of Node 24. @throws SetupFailure */
-export function prebuild(root: string, node: string, signal?: AbortSignal): Promise<void>;
+/** Builds nothing unless the sources have changed. @throws SetupFailure */
+export function prebuild(root: string, signal?: AbortSignal): Promise<void>;

@@ -6,9 +6,9 @@ import { SetupFailure } from './failure.mjs';
 
 const builders = ['services/console/src/prebuild.ts', 'workflows/worker/src/prebuild.ts'];
 
-export const prebuild = async (root, node, signal) => {
+export const prebuild = async (root, signal) => {
   const run = (builder) =>
-    promisify(execFile)(node, [join(root, builder)], { signal }).catch((error) => {
+    promisify(execFile)(process.execPath, [join(root, builder)], { signal }).catch((error) => {
       throw new SetupFailure(`${builder} failed`, 'fix the error shown above', error.message);
     });
   await Promise.all(builders.map(run));

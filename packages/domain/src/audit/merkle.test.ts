@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { emptyFrontier, frontierOf, frontierRoot, grow } from './frontier.ts';
 import { emptyRoot, leafHash, nodeHash, rootOf } from './merkle.ts';

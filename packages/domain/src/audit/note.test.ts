@@ -1,5 +1,5 @@
 import { createPrivateKey, generateKeyPairSync } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkpointText, parseCheckpoint } from './checkpoint.ts';
 import { leafText, tagOf } from './leaf.ts';

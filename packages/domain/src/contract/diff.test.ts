@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { diffContracts } from './diff.ts';
 import { aClock, aContract, accepted, aFile, allServices, aPhase, withClock } from './testing/files.ts';

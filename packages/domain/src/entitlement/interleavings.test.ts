@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { freeOf, openHolding } from './open-counter.ts';
 import { release } from './release.ts';

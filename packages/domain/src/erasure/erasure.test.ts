@@ -1,5 +1,5 @@
 import { asEvidence, msg } from '@perennial/messages/message';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Subject } from './identity.ts';
 import { withoutTicked } from './review.ts';

@@ -1,5 +1,5 @@
 import { sized } from '@perennial/testkit/env';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dayMs } from '../calendar/dates.ts';
 import { frozenSpans } from './frozen.ts';

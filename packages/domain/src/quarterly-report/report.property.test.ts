@@ -1,5 +1,5 @@
 /** The figures once more, by another way: see `testing/plainly.ts`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { quarterlyReport } from './report.ts';
 import { someFacts } from './testing/facts.ts';

@@ -1,5 +1,5 @@
 import { sized } from '@perennial/testkit/env';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { businessHours } from '../calendar/hours.ts';
 import type { BusinessHours } from '../calendar/rules.ts';

@@ -1,5 +1,5 @@
 /** Pausing in any order, overlapping or not, never loses a second and never invents one. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { businessHours } from '../calendar/hours.ts';
 import { planClock } from './plan.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { businessHours } from '../calendar/hours.ts';
 import { beginClock, planned, planRequestOf } from './clock/rules.ts';

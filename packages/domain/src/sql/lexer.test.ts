@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isBlank, lexSql } from './lexer.ts';
 import { tokensOf } from './tokens.ts';

@@ -7,7 +7,7 @@ import { eachService } from '@perennial/domain/entitlement/each-service';
 import { customerRow } from '@perennial/domain/register/schema';
 import { quarterlyDocument } from '@perennial/report-layout/quarterly-report/document';
 import { sized } from '@perennial/testkit/env';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { annualDocument } from '../annual-review/report/document.ts';
 import { reviewSummary } from '../annual-review/summary.ts';

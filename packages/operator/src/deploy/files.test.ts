@@ -23,8 +23,8 @@ test('every deployment starts every process through `perennial serve`, which add
 });
 
 test('the image, Compose and the chart name the versions of package.json', () => {
-  const { version, devDependencies } = JSON.parse(readDeployFile('../package.json'));
-  expect(readDeployFile('image/Dockerfile')).toContain(`NODE_IMAGE=node:${devDependencies.node}-`);
+  const { version, engines } = JSON.parse(readDeployFile('../package.json'));
+  expect(readDeployFile('image/Dockerfile')).toContain(`NODE_IMAGE=node:${engines.node.replace('>=', '')}.`);
   expect(readDeployFile('image/Dockerfile')).toContain(`ARG VERSION=${version}\n`);
   expect(services.intake.image).toContain(`perennial:${version}}`);
   expect(parse(readDeployFile('helm/perennial/Chart.yaml')).appVersion).toBe(version);

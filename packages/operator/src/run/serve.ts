@@ -61,6 +61,6 @@ export const serve = async (
   const [only] = members;
   if (which === 'all' || !only) return runGroup(members, say);
   if (!process.execve)
-    throw new OperatorFailure('`perennial serve` needs Node 24 on Linux or macOS', 'use Node 24');
+    throw new OperatorFailure('`perennial serve` needs Linux or macOS', 'on Windows, use WSL 2');
   return process.execve(process.execPath, [process.execPath, ...only.args], only.env);
 };

@@ -37,7 +37,7 @@ export const cliSettings = {
   XDG_CACHE_HOME: z
     .string()
     .default('~/.cache')
-    .describe('The installed package downloads Node, Temporal and MongoDB into its `perennial` folder.'),
+    .describe('The installed package downloads Temporal and MongoDB into its `perennial` folder.'),
 };
 
 /** The default as it would be typed, that is before any transform. */

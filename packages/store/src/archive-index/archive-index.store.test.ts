@@ -9,7 +9,7 @@ import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TicketFilter } from '../ports.ts';
@@ -231,7 +231,7 @@ test('the pages of a list hold every ticket that fits once, newest first', async
       const tenant = freshName('tenant');
       const expected = (await write(tenant, all)).filter((one) => isListed(one, of));
       const listed: TicketRecord[] = [];
-      for (let cursor: string | undefined; ; ) {
+      for (let cursor: string | undefined; ;) {
         const page = { ...of, limit, ...(cursor === undefined ? {} : { cursor }) };
         const { items, nextCursor } = await store.tickets.list(scopeOf(tenant), page);
         listed.push(...items);

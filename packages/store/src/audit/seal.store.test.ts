@@ -6,7 +6,7 @@ import { openNote } from '@perennial/domain/audit/note';
 import { consistencyProof, isConsistent } from '@perennial/domain/audit/testing/proofs';
 import { sized } from '@perennial/testkit/env';
 import { freshName } from '@perennial/testkit/stack/fresh';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { SealKey } from '../ports.ts';
 import { appendAudit } from './append.ts';
@@ -21,7 +21,7 @@ afterAll(() => world.close());
 
 const seals = () => world.store.seals;
 const sealAll = async (tenant: string, key: SealKey, holder = 'one') => {
-  for (let turn = await seals().seal(tenant, key, { holder, leaseMs: 0 }); turn.sealed > 0; )
+  for (let turn = await seals().seal(tenant, key, { holder, leaseMs: 0 }); turn.sealed > 0;)
     turn = await seals().seal(tenant, key, { holder, leaseMs: 0 });
   return seals().sign(tenant, key);
 };

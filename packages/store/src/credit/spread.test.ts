@@ -2,7 +2,7 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import { aContract } from '@perennial/domain/contract/testing/files';
 import type { Credit } from '@perennial/domain/credit/rules';
 import { aBreach } from '@perennial/domain/credit/testing/breaches';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Breach, spreadCredits } from './spread.ts';
 

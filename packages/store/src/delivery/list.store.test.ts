@@ -2,7 +2,7 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Delivery, DeliveryFilter } from './port.ts';
 
@@ -67,7 +67,7 @@ test('the pages of the log hold everything that fits once, newest first', async 
         );
         await store.notices.expand(`ticket/${tenant}`, deliveries);
         const listed: string[] = [];
-        for (let cursor: string | undefined; ; ) {
+        for (let cursor: string | undefined; ;) {
           const page = { ...of, limit, ...(cursor === undefined ? {} : { cursor }) };
           const { items, nextCursor } = await store.deliveries.list(scope, page);
           listed.push(...items.map(({ id }) => id));

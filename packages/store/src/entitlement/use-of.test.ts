@@ -4,7 +4,7 @@ import { reserve } from '@perennial/domain/entitlement/reserve';
 import { type Counter, serviceKeys } from '@perennial/domain/entitlement/rules';
 import { settle } from '@perennial/domain/entitlement/settle';
 import { ticketTypes } from '@perennial/domain/ticket/rules';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { asFarAs, reserveAtOpening } from './as-far-as.ts';
 import { hoursOf, unitsForeseen, unitsUsed, useOf } from './use-of.ts';

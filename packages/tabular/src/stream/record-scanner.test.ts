@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { autoTerminator } from './dialect.ts';
 import { RecordScanner } from './record-scanner.ts';
@@ -8,7 +8,7 @@ const newScanner = () =>
 
 const recordsOf = (bytes, scannerOf) => {
   const records = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const scanner = scannerOf();
     at = scanner.scan(bytes, at, bytes.length, true);
     records.push({ end: at, fault: scanner.fault, fields: scanner.fault ? undefined : scanner.count });

@@ -1,5 +1,5 @@
 /** Writes workbooks from known amounts, in the ways that people format them. It shares no code with the reader. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { xlsxOf } from './workbook.ts';
 
 const escaped = (text) => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');

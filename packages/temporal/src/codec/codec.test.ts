@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { houseTenant } from '@perennial/domain/scope/rules';
 import type { Payload, SerializationContext } from '@temporalio/common';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ticketWorkflowId } from '../ids.ts';
 import { encryptingCodec } from './codec.ts';

@@ -9,7 +9,9 @@ export const serves = (key: TenantKey, tenant: string): boolean =>
   key.tenant === tenant || key.tenant === houseTenant;
 
 const tenantOf = (context: SerializationContext | undefined): string | undefined =>
-  context?.workflowId === undefined ? undefined : parseWorkflowId(context.workflowId)?.tenant;
+  context?.type === 'nexus' || context?.workflowId === undefined
+    ? undefined
+    : parseWorkflowId(context.workflowId)?.tenant;
 
 const open = async (ring: KeyRing, payload: Payload, tenant: string | undefined): Promise<Payload> => {
   const id = sealedWith(payload);

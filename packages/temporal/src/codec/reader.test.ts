@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { houseTenant } from '@perennial/domain/scope/rules';
 import type { Payload } from '@temporalio/common';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MissingKeyError, type TenantKey } from './keys.ts';
 import { keysFor, openWith } from './reader.ts';

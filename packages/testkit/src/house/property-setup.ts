@@ -2,7 +2,7 @@
  * One commit has one verdict: properties try the same cases in every run. `PROPERTY_SEED` tries others and
  * `PROPERTY_RUNS` more, wherever a test does not name its own.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { wholeNumber } from '../env.ts';
 
 fc.configureGlobal({

@@ -1,6 +1,6 @@
 /** People of several roles act at random on a ticket. The API's promises are compared with its records and its mail. */
 import { sized } from '@perennial/testkit/env';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { openMailDesk } from '../testing/mail-desk.ts';
 

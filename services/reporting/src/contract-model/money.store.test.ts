@@ -9,7 +9,7 @@ import { receivablesOf } from '@perennial/features/statement/queries/balances';
 import { recordHeld } from '@perennial/features/training/actions/record-held';
 import { sized } from '@perennial/testkit/env';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { shift, sum } from './testing/model.ts';
 import { balancesOn } from './testing/money-model.ts';

@@ -1,6 +1,6 @@
 /** Which fees show as unconfirmed, and what is owed meanwhile, against an independent model. */
 import { february, openFebruary } from '@perennial/features/testing/february';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 
 /** A rise is open until it is confirmed or has its paper. Another fee from the same day replaces an open one. */

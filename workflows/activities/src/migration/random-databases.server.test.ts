@@ -6,7 +6,7 @@ import { textRows } from '@perennial/connectors/database/postgres/session';
 import { MysqlWorld } from '@perennial/connectors/database/testing/mysql-world';
 import { mariadbMissing, mariadbTitle } from '@perennial/connectors/testing/mariadb';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { connections, createDatabase, draft } from './testing/drafted.ts';
 import {

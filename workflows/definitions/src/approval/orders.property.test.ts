@@ -1,6 +1,6 @@
 /** Whatever happens in whatever order: no approval without its quorum, no way back from a rejection. */
 import { counted, personsOf, quorumReached } from '@perennial/domain/approval/quorum/rules';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { aSignature, cast, day, hour, type Name, type Play, play, start } from './testing/play.ts';
 

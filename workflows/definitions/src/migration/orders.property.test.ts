@@ -2,7 +2,7 @@
 import { migrationCommands } from '@perennial/domain/migration/run/commands/rules';
 import { cutoverSteps } from '@perennial/domain/migration/run/rules';
 import { verdicts } from '@perennial/domain/migration/verdict/rules';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { aPlan, play } from './testing/play.ts';
 

@@ -5,7 +5,7 @@ import { siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
 import { onceOf, siteOutcomes } from '@perennial/domain/upgrade/site/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { SiteOrder } from './contract.ts';
 import { countKey } from './hold.ts';

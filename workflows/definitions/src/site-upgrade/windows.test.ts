@@ -6,7 +6,7 @@ import { openWindows } from '@perennial/domain/freeze/windows';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { opening } from '@perennial/domain/upgrade/testing/a-site';
 import { sized } from '@perennial/testkit/env';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { always, minute, play, type Script, type SiteDriver } from './testing/play.ts';
 

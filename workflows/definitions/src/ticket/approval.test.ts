@@ -1,7 +1,7 @@
 /** Signed approval of a fix: the request and its outcomes. */
 import type { Actor } from '@perennial/domain/scope/rules';
 import { aPlan, aRecord, lead } from '@perennial/testkit/flow/command';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Outcome } from '../approval/contract.ts';
 import { opening, play, someTerms } from './testing/play.ts';

@@ -1,7 +1,7 @@
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import { type CommandName, commandNames, legalFrom } from '@perennial/domain/ticket/rules';
 import { aPlan, aRecord, lead } from '@perennial/testkit/flow/command';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { day, hour, minute, opening, play, someTerms } from './testing/play.ts';
 

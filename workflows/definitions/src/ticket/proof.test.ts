@@ -10,7 +10,7 @@ import { clockAt } from '@perennial/domain/sla/clock-at';
 import { explainClock } from '@perennial/domain/sla/explain';
 import type { Clock } from '@perennial/domain/sla/rules';
 import { sized } from '@perennial/testkit/env';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { calendars } from './testing/proof/calendars.ts';
 import { expectedOf, oracleOf } from './testing/proof/oracle.ts';

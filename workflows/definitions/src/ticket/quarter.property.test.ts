@@ -11,7 +11,7 @@ import { replayTicket } from '@perennial/features/annual-review/rules/replay';
 import { sized } from '@perennial/testkit/env';
 import { aPolicy } from '@perennial/testkit/flow/a-ticket';
 import { aPlan, aRecord, customer } from '@perennial/testkit/flow/command';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { day, hour, opening, play, someTerms } from './testing/play.ts';
 

@@ -3,7 +3,7 @@ import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
 import { canonicalOf } from '@perennial/domain/migration/value/canonical';
 import { Trace } from '@perennial/domain/migration/value/trace';
 import { zoneClock } from '@perennial/domain/migration/value/zone-clock';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type pg from 'pg';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startPostgres, type TestPostgres } from '../../testing/postgres.ts';

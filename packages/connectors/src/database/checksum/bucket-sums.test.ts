@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import type { XXHashAPI } from 'xxhash-wasm';
 import { encodeLine } from '../postgres/copy-text/encode.ts';

@@ -1,6 +1,6 @@
 /** Any interleaving of source operations and sync steps converges to the same state. */
 import type { RowMapper } from '@perennial/domain/migration/row/rules';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { textRows } from '../postgres/session.ts';
 import type { Copy, CopyWorld } from '../testing/copy-world.ts';

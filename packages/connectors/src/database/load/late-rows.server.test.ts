@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Copy, CopyWorld, sameRow } from '../testing/copy-world.ts';
 import { writeLateRows } from './late-rows.ts';

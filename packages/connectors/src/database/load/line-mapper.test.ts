@@ -3,7 +3,7 @@ import { fixes } from '@perennial/domain/migration/plan/column/rules';
 import type { ColumnPlan, Expression, Rule, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { mapperOf } from '@perennial/domain/migration/row/mapper';
 import { aColumn, aTable } from '@perennial/domain/migration/testing/columns';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RowBatch, SourcePort } from '../ports.ts';
 import { decodeCopy } from '../postgres/copy-text/decode.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { claimChunk, ownerOf, releaseEarlier } from '../ledger/claim.ts';
 import { ruleTotals } from '../ledger/rule-totals.ts';

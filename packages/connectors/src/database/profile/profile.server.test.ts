@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { loadHash } from '../checksum/bucket-sums.ts';
 import { CopyWorld, sameRow } from '../testing/copy-world.ts';

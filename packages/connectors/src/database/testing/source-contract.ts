@@ -1,6 +1,6 @@
 /** What every source must do, whatever engine it reads. */
 import type { SourceRow } from '@perennial/domain/migration/row/rules';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import type { ChunkRange, ReadSpec, SourcePort } from '../ports.ts';
 

@@ -1,5 +1,5 @@
 /** Calendars for tests: named ones, and random ones around the days on which clocks change. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { dateOf, dayMs } from '../dates.ts';
 import type { CalendarSpec, Window } from '../rules.ts';
 

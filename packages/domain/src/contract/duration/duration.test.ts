@@ -1,5 +1,5 @@
 import { msg } from '@perennial/messages/message';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatDuration } from './format.ts';
 import { msOf, parseDuration } from './parse.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { aClock, accepted, aFile, aPhase, faultsIn, remedyAt } from '../testing/files.ts';
 import { tiers } from './schema.ts';

@@ -1,5 +1,5 @@
 /** Generates valid contract files with any combination of clauses and notations. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { serviceKeys } from '../../entitlement/rules.ts';
 import { aFile, aPhase } from './files.ts';
 

@@ -1,5 +1,5 @@
 /** Random schedules around the days on which clocks change, months turn and holidays fall. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { dateOf, dayMs } from '../../calendar/dates.ts';
 import { type CalendarSpec, weekdays } from '../../calendar/rules.ts';
 import { aSpec, changes, officeWeek } from '../../calendar/testing/specs.ts';

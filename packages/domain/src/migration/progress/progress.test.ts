@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { openRun } from '../run/open.ts';
 import { type MigrationRecord, type TableRun, tableStates } from '../run/rules.ts';

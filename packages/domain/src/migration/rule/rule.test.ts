@@ -1,5 +1,5 @@
 import { TextDecoder } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fixes } from '../plan/column/rules.ts';
 import type { Fix } from '../plan/rules.ts';

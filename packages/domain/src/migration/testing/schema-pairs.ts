@@ -1,5 +1,5 @@
 /** Pairs of schemas as migrations meet them: the target is the source, renamed and retyped, and every change is known. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ColumnInfo, ForeignKey, SchemaInfo, TableInfo } from '../schema-info/rules.ts';
 import { col, schema, table } from './schemas.ts';
 

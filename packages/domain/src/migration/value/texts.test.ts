@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { aColumn, takenBy } from '../testing/columns.ts';
 import { charactersOf } from './text.ts';

@@ -1,5 +1,5 @@
 /** Random stories of tickets as their events tell them: legal ones, in the order a desk would write them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { TicketEvent } from '../../audit/rules.ts';
 import { faultClasses, levels, ticketTypes } from '../../ticket/rules.ts';
 import type { Told } from '../ticket-fact.ts';

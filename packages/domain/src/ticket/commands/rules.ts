@@ -79,6 +79,8 @@ export type CommandBodies = {
     estimate?: Estimate;
     level?: Level;
     levelReason?: string;
+    /** Added by intake: a person chose the level. */
+    isJudged?: true;
     group?: string;
     site?: string;
     module?: string;

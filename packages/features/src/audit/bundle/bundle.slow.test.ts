@@ -3,7 +3,7 @@ import { readStatement, type Statement, statementText } from '@perennial/domain/
 import type { Trusted } from '@perennial/domain/audit/bundle/verify';
 import type { PersonalValue } from '@perennial/domain/audit/rules';
 import { sized } from '@perennial/testkit/env';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { ours, pythons } from './testing/judges.ts';
 import { bundleOf, eventsOf, type Files, keyOf, noteOf, reasonOf, sourceOf } from './testing/source.ts';

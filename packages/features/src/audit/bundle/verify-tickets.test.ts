@@ -4,7 +4,7 @@ import { runScenario, someScenario } from '@perennial/definitions/ticket/testing
 import { promisesOf } from '@perennial/domain/attainment/promises-of';
 import { entriesOf } from '@perennial/store/ticket/audit-entry';
 import { sized } from '@perennial/testkit/env';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 const script = `

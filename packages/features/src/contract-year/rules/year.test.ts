@@ -3,7 +3,7 @@ import { aContract, aFile, allServices, faultsIn } from '@perennial/domain/contr
 import { currentYearIds, yearsOf } from '@perennial/domain/contract/years';
 import { obligationKinds } from '@perennial/domain/obligation/rules';
 import { instantOn } from '@perennial/domain/time/dates';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defaultPlan } from '../../health-check/rules/checklist.ts';
 import { advanceYear, summaryOf } from './advance.ts';

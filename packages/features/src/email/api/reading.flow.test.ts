@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { replyToken } from '@perennial/channels/email/trace';
 import { rawMail } from '@perennial/testkit/channels/raw-mail';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { receiveInbound } from '../../inbound/actions/receive.ts';
 import { openInbox } from '../../inbound/api/testing/inbox.ts';

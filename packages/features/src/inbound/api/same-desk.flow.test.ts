@@ -124,11 +124,17 @@ test('“still” does not hide an outage that the reply goes on to report', asy
   expect(await reviewsOf(no)).toMatchObject([{ emergency: true }]);
 });
 
-test('a P1 that is lowered as a false alarm loses the impact that was read from its text', async () => {
-  const { json } = await acme.post('/tickets', aBody({ ...short, description: outage }));
-  const lowered = await li.post(`/tickets/${json.no}/priority`, { level: 'P3', reason: 'a false alarm' });
-  expect(lowered.json).toMatchObject({ impact: 'user', urgency: 'normal', sources: { impact: 'unknown' } });
-});
+test.each([
+  ['priority', { reason: 'a false alarm' }],
+  ['triage', { class: 'usage', levelReason: 'a false alarm' }],
+])(
+  'a P1 that %s lowers as a false alarm loses the impact that was read from its text',
+  async (command, body) => {
+    const { json } = await acme.post('/tickets', aBody({ ...short, description: outage }));
+    const lowered = await li.post(`/tickets/${json.no}/${command}`, { level: 'P3', ...body });
+    expect(lowered.json).toMatchObject({ impact: 'user', urgency: 'normal', sources: { impact: 'unknown' } });
+  },
+);
 
 test('the portal’s short form takes the site from the text', async () => {
   await box.put('sites', {

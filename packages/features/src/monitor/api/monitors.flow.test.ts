@@ -2,7 +2,7 @@ import { preventionFacts } from '@perennial/compose/quarterly-report/prevention'
 import { siteRow } from '@perennial/domain/register/schema';
 import { createLogger } from '@perennial/service-kit/logger';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monitoringOf } from '../../health-check/actions/evidence.ts';
 import { judgeAvailability, judgeResponseTime } from '../../health-check/rules/judge.ts';

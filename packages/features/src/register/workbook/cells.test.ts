@@ -1,7 +1,7 @@
 /** A ledger's cells are read as their author saw them, or the import names them. */
 import { minorUnits } from '@perennial/messages/format/money';
 import { randomSheets, styledWorkbook } from '@perennial/tabular/testing/random-sheet';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { collectFindings } from './findings.ts';
 import { settleMergedAmounts } from './merged-amounts.ts';

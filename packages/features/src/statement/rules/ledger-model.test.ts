@@ -1,6 +1,6 @@
 /** Payments, corrections, amendments and confirmations in any order, against a model that only counts months. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ageingOf } from './ageing.ts';
 import { customerPostings } from './allocation.ts';

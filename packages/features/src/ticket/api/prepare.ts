@@ -69,6 +69,8 @@ export const prepare = async (store: Store, scope: Scope, posted: Posted): Promi
         body: await withFiles(store, scope, posted.body),
         ...(await selfAssignment(store, scope)),
       };
+    case 'triage':
+      return { name: posted.name, body: { ...posted.body, isJudged: true } };
     case 'priority':
       return { name: posted.name, body: { ...posted.body, isJudged: true } };
     case 'major-incident':

@@ -1,6 +1,6 @@
 import { evidenceIn, matchesCode } from '@perennial/messages/message';
 import { sheetOf, xlsxOf } from '@perennial/tabular/testing/workbook';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareResults } from './compare.ts';
 import { readResultFile } from './read.ts';

@@ -30,7 +30,7 @@ export const connect = {
   'configOnce': 'This file holds the agent’s key, and can be downloaded only now. To install the agent:',
   'install.get':
     'Get {program} from Perennial’s operator. It is in the offline bundle, and in the dist folder of the installed package.',
-  'install.copy': 'Copy it and the configuration to the site’s Linux server, which needs Node 24.',
+  'install.copy': 'Copy it and the configuration to the site’s Linux server, which needs Node 26.',
   'install.copyWindows':
     'Copy it and the configuration to the site’s Windows server, which needs Node 22 or newer.',
   'agentReaderHint':

@@ -31,7 +31,7 @@ export const connect = {
   'databasesHint': '格式为“主机:端口”，用逗号分隔。',
   'configOnce': '配置文件含有代理的密钥，只能在此下载一次。安装步骤如下：',
   'install.get': '向本系统的运维人员索取代理程序 {program}，它位于离线安装包中，或安装目录的 dist 文件夹下。',
-  'install.copy': '将程序和配置文件复制到站点的 Linux 服务器，服务器须装有 Node 24。',
+  'install.copy': '将程序和配置文件复制到站点的 Linux 服务器，服务器须装有 Node 26。',
   'install.copyWindows': '将程序和配置文件复制到站点的 Windows 服务器，服务器须装有 Node 22 或更高版本。',
   'agentReaderHint': '用于监控、巡检和仪表板，该账号不得有写权限。使用 SQL Server 时请留空。',
   'install.start': '以 ERP 目录所属用户的身份启动：',

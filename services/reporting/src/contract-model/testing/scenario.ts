@@ -1,5 +1,5 @@
 /** Generates contracts and their events from the calendar, and favours the days on which periods change. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { contractAt, dateOf, midnightOf, modelOf, shift } from './model.ts';
 
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000];

@@ -1,5 +1,5 @@
 /** Seeded tables and sequences. Source: MySQL and MariaDB reference manuals, "CREATE TABLE" and "CREATE SEQUENCE". */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type MysqlType, mysqlTypes } from './mysql-types.ts';
 
 /** Over the column `$`, with the type of their result. */

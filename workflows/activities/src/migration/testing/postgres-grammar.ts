@@ -2,7 +2,7 @@
  * Seeded schemas from the synopses of PostgreSQL's CREATE TABLE and CREATE SEQUENCE. Every schema has every production
  * once; the seed chooses their options and how they are combined. `@` stands for a table's name, `#` for a column's.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const base = 'id int NOT NULL, n int NOT NULL';
 

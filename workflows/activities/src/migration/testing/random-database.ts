@@ -1,7 +1,7 @@
 /** Random tables, rows and user operations for each source engine. */
 import * as mysql from '@perennial/connectors/database/mysql/identifier';
 import * as postgres from '@perennial/connectors/database/postgres/identifier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export type Engine = 'postgres' | 'mysql';
 type Kind = { postgres: string; mysql: string; target: string; keys: boolean };

@@ -1,5 +1,5 @@
 /** Random user operations, applied both to the database and to an in-memory model. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   deleteFrom,
   type Engine,

@@ -1,5 +1,6 @@
 import { regroupClocks } from '../retarget.ts';
 import { move, noteCorrection, routedGroup } from './correct.ts';
+import { dropFalseAlarm } from './guesses.ts';
 import type { Handler } from './handler.ts';
 import { setLevel } from './relevel.ts';
 
@@ -31,5 +32,7 @@ export const triage: Handler<'triage'> = (draft, body, at) => {
     draft.emit({ kind: 'assigned', at, data: { group, assignee: record.assignee } });
     regroupClocks(draft, at);
   }
-  if (body.level && body.level !== record.level) setLevel(draft, body.level, body.levelReason ?? '', at);
+  if (!body.level || body.level === record.level) return;
+  if (body.isJudged) dropFalseAlarm(draft, body.level);
+  setLevel(draft, body.level, body.levelReason ?? '', at);
 };

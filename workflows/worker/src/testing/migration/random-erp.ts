@@ -1,5 +1,5 @@
 /** A seeded schema with cascades, triggers, sequences and odd keys, and the statements of an application that uses it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 type Engine = 'postgres' | 'mysql';
 type Both<T> = Record<Engine, T>;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mariadbMissing, mariadbTitle } from '../../../testing/mariadb.ts';
 import { endSession, textRows as mysqlRows, openSession as openMysql } from '../../mysql/session.ts';

@@ -1,5 +1,5 @@
 /** Contract tests for every `ChangeSource`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import type { CapturedTable, Change, ChangeSource } from '../ports.ts';
 

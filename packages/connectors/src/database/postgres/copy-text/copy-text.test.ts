@@ -1,5 +1,5 @@
 import type { SourceRow, TargetRow } from '@perennial/domain/migration/row/rules';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import iconv from 'iconv-lite';
 import { expect, test } from 'vitest';
 import { decodeCopy } from './decode.ts';

@@ -9,7 +9,7 @@ import {
   requiredLevels,
 } from '@perennial/domain/ticket/rules';
 import { aCommand, aPlan, aRecord, customer, lead } from '@perennial/testkit/flow/command';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { refusal } from '../../allow.ts';
 import { play } from '../play.ts';
 import { calendars } from './calendars.ts';
