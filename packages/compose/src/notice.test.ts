@@ -39,7 +39,11 @@ describe.each(locales)('%s', (locale) => {
 
   test.each(eventKinds)('%s is whole sentences without its optional values', (kind) => {
     const { group: _, ...unassigned } = record;
-    const data = { ...(kind === 'opened' ? {} : { clock: 'response' }), pct: 80 };
+    const data = {
+      ...(kind === 'opened' ? {} : { clock: 'response' }),
+      pct: 80,
+      recipient: 'qa@acme.example',
+    };
     const text = eventText({ ...event, kind, data }, unassigned, locale, nameOf);
     expect(text).toMatch(/[.。]$/);
     expect(text).not.toMatch(/[:：,，(（]\s*([.。,，)）]|$)| [.,。，]| {2}|暂无|nobody yet/m);

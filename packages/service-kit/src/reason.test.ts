@@ -19,7 +19,7 @@ const ask = async (path: string, header?: string) => {
 test('whatever was percent-encoded comes back, without the blanks around it', async () => {
   const words = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 60 });
   await fc.assert(
-    fc.asyncProperty(words, async (text) => {
+    fc.property(words, async (text) => {
       const reason = text.trim();
       fc.pre(reason !== '');
       expect(await ask('/may', encodeURIComponent(text))).toEqual({ reason });

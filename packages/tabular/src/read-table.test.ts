@@ -62,9 +62,9 @@ test('lines are counted through quoted line ends and empty lines', async () => {
   ]);
 });
 
-test('any quoted text is read back', () =>
-  fc.assert(
-    fc.asyncProperty(fc.string(), async (text) => {
+test('any quoted text is read back', async () =>
+  await fc.assert(
+    fc.property(fc.string(), async (text) => {
       const name = `x${text}x`;
       expect(await valuesOf(`id,name\n1,"${name.replaceAll('"', '""')}"`)).toEqual([{ id: '1', name }]);
     }),

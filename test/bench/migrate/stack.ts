@@ -19,7 +19,7 @@ import { environment } from '@perennial/legacy-erp/env';
 import { runAgent } from '@perennial/scenarios/demo/agents';
 import { openAside } from '@perennial/testkit/stack/aside';
 import { historiesOf } from '@perennial/worker/testing/migration/histories';
-import { optionalTsToMs } from '@temporalio/common/internal/time';
+import { optionalTsToMs } from '@temporalio/common/time';
 import { z } from 'zod';
 
 const cli = fileURLToPath(new URL('../../../packages/cli/bin/perennial.mjs', import.meta.url));

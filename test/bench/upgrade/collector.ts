@@ -24,7 +24,11 @@ export const collector: Part<unknown> = async (_, reps) => {
   const server = await startMysql();
   const sessions: Connection[] = [];
   const connect = async (): Promise<Connection> => {
-    const session = await createConnection({ uri: server.url(), multipleStatements: true });
+    const session = await createConnection({
+      allowPublicKeyRetrieval: true,
+      uri: server.url(),
+      multipleStatements: true,
+    });
     sessions.push(session);
     return session;
   };

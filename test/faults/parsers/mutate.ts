@@ -1,4 +1,5 @@
 /** Damages a sample file, as a broken download, another program or a person's edit would. */
+import { drawer } from '@perennial/testkit/sample';
 import * as fc from 'fast-check';
 import { unzipSync, zipSync } from 'fflate';
 
@@ -74,7 +75,7 @@ const edited = (bytes: Uint8Array, { changes }: Mutation): Uint8Array => {
 
 /** The same samples and seed give the same file. */
 export const mutated = (samples: readonly Uint8Array[], seed: number): Uint8Array => {
-  const [drawn] = fc.sample(mutation, { seed, numRuns: 1, unbiased: true });
+  const drawn = drawer(seed)(mutation);
   const sample = samples[drawn.sample % samples.length];
   if (drawn.isOuter || Buffer.from(sample).toString('latin1', 0, 2) !== 'PK') return edited(sample, drawn);
   const parts = unzipSync(sample);

@@ -3,7 +3,12 @@ import mysql from 'mysql2/promise';
 
 export const connectMysql = async (uri) => {
   const options = { multipleStatements: true, rowsAsArray: true, dateStrings: true, jsonStrings: true };
-  const connection = await mysql.createConnection({ uri, ...options, supportBigNumbers: true });
+  const connection = await mysql.createConnection({
+    allowPublicKeyRetrieval: true,
+    uri,
+    ...options,
+    supportBigNumbers: true,
+  });
   // The next query reports a session that was ended.
   connection.on('error', () => undefined);
   await connection.query('SET autocommit = 1, sql_select_limit = ~0');

@@ -51,7 +51,11 @@ const databases = {
   MySQL: async () => {
     const { url, stop } = await (mysqlMissing ? startMariadb() : startMysql());
     onTestFinished(stop);
-    const client = await mysql.createConnection({ uri: url(), multipleStatements: true });
+    const client = await mysql.createConnection({
+      allowPublicKeyRetrieval: true,
+      uri: url(),
+      multipleStatements: true,
+    });
     await client.query(`CREATE DATABASE plant CHARACTER SET utf8mb4; USE plant; ${stock};
       CREATE USER reader IDENTIFIED BY 'reads'; GRANT SELECT ON plant.* TO reader`);
     await client.end();

@@ -1,4 +1,5 @@
 /** Seeded draws. Each depends on what the product offers at that moment, so they are made one at a time. */
+import { drawer } from '@perennial/testkit/sample';
 import * as fc from 'fast-check';
 import { feeAmount, markerWord } from '../markers.ts';
 
@@ -8,15 +9,10 @@ export type Dice = ReturnType<typeof diceFor>;
 const phrases = ['请帮忙看一下', '已按要求处理', '明天上午再联系', '情况和上次一样', '详见电话沟通'];
 
 export const diceFor = (seed: number) => {
-  const seeds = fc.sample(fc.infiniteStream(fc.noBias(fc.integer()), { noHistory: true }), {
-    seed,
-    numRuns: 1,
-  })[0] as Iterator<number>;
+  const roll = drawer(seed);
   let markers = 0;
   // The lower numbers are those of the first contracts.
   let fees = 100;
-  const roll = <T>(arbitrary: fc.Arbitrary<T>): T =>
-    fc.sample(arbitrary, { seed: seeds.next().value, numRuns: 1, unbiased: true })[0] as T;
   const between = (min: number, max: number): number => roll(fc.integer({ min, max }));
   /** Undefined for an empty list. */
   const pick = <T>(items: readonly T[]): T | undefined => items[between(0, Math.max(0, items.length - 1))];

@@ -15,9 +15,9 @@ test.each([
   expect(checkDigit(digits)).toBe(digit);
 });
 
-test('a wrong digit is never the right one', () => {
+test('a wrong digit is never the right one', async () => {
   const digits = fc.stringMatching(/^\d{13}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(digits, (body) => {
       const right = withCheckDigit(body);
       expect(right).toHaveLength(14);
@@ -39,8 +39,8 @@ const fits = (code: string): boolean => {
   return (sum + (values[17] ?? 0)) % 31 === 0;
 };
 
-test('credit codes add up, and one changed character shows', () => {
-  fc.assert(
+test('credit codes add up, and one changed character shows', async () => {
+  await fc.assert(
     fc.property(fc.stringMatching(/^\d{8}$/), fc.constantFrom(...names.regions), (organisation, region) => {
       const code = creditCode(region, organisation);
       expect(code).toMatch(/^91\d{6}\d{8}[\dX][0-9A-HJ-NP-RTUWXY]$/);
@@ -51,11 +51,11 @@ test('credit codes add up, and one changed character shows', () => {
   );
 });
 
-test('what is written as GBK reads back as it was, beyond the BMP too', () => {
+test('what is written as GBK reads back as it was, beyond the BMP too', async () => {
   const han = fc.integer({ min: 0x4e00, max: 0x9fa5 });
   const rare = fc.integer({ min: 0x20000, max: 0x2a6df });
   const ascii = fc.integer({ min: 0x20, max: 0x7e });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(han, rare, ascii)), (points) => {
       const text = String.fromCodePoint(...points);
       expect(decode(toGbk(text))).toBe(text);

@@ -39,19 +39,11 @@ export const messageBytes = (raw: Uint8Array): Buffer => {
   return bytes.subarray(lead.length);
 };
 
-/** If the empty line is missing, the body's first lines are among the headers. */
-const linesAfterFields = (headers: mailsplit.Headers): Buffer[] => {
-  const lines = headers.getList();
-  return lines
-    .slice(lines.findLastIndex(({ key }) => /^[!-~]+$/.test(key)) + 1)
-    .map(({ line }) => Buffer.from(`${line}\r\n`, 'latin1'));
-};
-
 const partOf = ({ headers, contentType }: MimeNode): Part => ({
   headers: headers ? headersOf(headers) : new Map(),
   // Until it proves to have parts, a multipart is text.
   type: /^(?!multipart\/)[\w.+-]+\/[\w.+-]+/.exec(contentType || '')?.[0] ?? 'text/plain',
-  chunks: headers ? linesAfterFields(headers) : [],
+  chunks: [],
   children: [],
 });
 

@@ -170,7 +170,7 @@ test.each([
     'it failed again.',
   );
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...Object.values(quotes)),
       sentences,
       fc.nat(),

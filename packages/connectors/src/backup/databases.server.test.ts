@@ -56,6 +56,7 @@ test.for(servers)(
     const server = await start();
     onTestFinished(server.stop);
     const admin = await createConnection({
+      allowPublicKeyRetrieval: true,
       uri: server.url(),
       multipleStatements: true,
       rowsAsArray: true,

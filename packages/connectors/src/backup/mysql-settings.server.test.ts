@@ -51,7 +51,12 @@ for (const { name, start, isMissing, setsDump } of servers)
 
     beforeAll(async () => {
       server = await start();
-      admin = await createConnection({ uri: server.url(), multipleStatements: true, charset: 'utf8mb4' });
+      admin = await createConnection({
+        allowPublicKeyRetrieval: true,
+        uri: server.url(),
+        multipleStatements: true,
+        charset: 'utf8mb4',
+      });
       await sql(
         "CREATE USER erp IDENTIFIED BY 'pw'; GRANT ALL ON erp.* TO erp; GRANT ALL ON erp_perennial.* TO erp",
       );
@@ -112,7 +117,11 @@ for (const { name, start, isMissing, setsDump } of servers)
 
     test('a prepared transaction stops the pre-flight', async () => {
       const site = await aSite();
-      const holder = await createConnection({ uri: server.url(), multipleStatements: true });
+      const holder = await createConnection({
+        allowPublicKeyRetrieval: true,
+        uri: server.url(),
+        multipleStatements: true,
+      });
       await holder.query(
         "XA START 'mes-7'; INSERT INTO erp.wide () VALUES (); XA END 'mes-7'; XA PREPARE 'mes-7'",
       );

@@ -21,13 +21,13 @@ test('every pair of bytes is decoded, or refused, as the platform does it', () =
     for (let second = 0; second <= 0xff; second++) same(Uint8Array.of(0x61, lead, second, 0x62));
 });
 
-test('any bytes are, four-byte characters and texts cut in a character among them', () => {
+test('any bytes are, four-byte characters and texts cut in a character among them', async () => {
   const byte = fc.oneof(
     fc.integer({ min: 0x81, max: 0xfe }),
     fc.integer({ min: 0x30, max: 0x7e }),
     fc.nat(255),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(byte, { maxLength: 24 }), (bytes) => same(Uint8Array.from(bytes))),
     { seed: 9, numRuns: 3_000 },
   );

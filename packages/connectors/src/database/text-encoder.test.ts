@@ -15,9 +15,9 @@ const byEncoding = {
   'latin1': fc.integer({ min: 1, max: 127 }),
 };
 
-test.each(encodings)('what is written in %s reads back as it was', (encoding) => {
+test.each(encodings)('what is written in %s reads back as it was', async (encoding) => {
   const [encode, decoder] = [encoderOf(encoding), decoderOf(encoding)];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(byEncoding[encoding], { maxLength: 20 }), (points) => {
       const text = String.fromCodePoint(...points);
       expect(decoder.decode(encode(text))).toBe(text);

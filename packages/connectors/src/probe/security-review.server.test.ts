@@ -27,7 +27,11 @@ test.for([
   async ([, runs, start, tables], { skip }) => {
     skip(!runs);
     const server = await start();
-    const admin = await mysql.createConnection({ uri: server.url(), multipleStatements: true });
+    const admin = await mysql.createConnection({
+      allowPublicKeyRetrieval: true,
+      uri: server.url(),
+      multipleStatements: true,
+    });
     onTestFinished(async () => {
       await admin.end();
       await server.stop();

@@ -31,7 +31,7 @@ const databases = {
   },
   MariaDB: async () => {
     const { url, stop } = await startMariadb();
-    const client = await mysql.createConnection(url());
+    const client = await mysql.createConnection({ allowPublicKeyRetrieval: true, uri: url() });
     const taint = 'create function taint() returns int begin delete from stock; return 1; end';
     const roles = ['reader', 'clerk'].map((role) => `grant select on erp.* to ${role} identified by 'pw'`);
     for (const sql of [

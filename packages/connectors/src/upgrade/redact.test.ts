@@ -18,9 +18,9 @@ test.each([
   expect(redactor(secrets)(text)).toBe(clean);
 });
 
-test('no part of an output that was cut holds more than a part of a secret that was cut, too', () => {
+test('no part of an output that was cut holds more than a part of a secret that was cut, too', async () => {
   const secret = 'correct horse battery staple';
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: secret.length }), fc.string({ maxLength: 50 }), (from, rest) => {
       const kept = stepOutput(
         `${secret.slice(0, from)}\nperennial: 9 bytes omitted; see x\n${secret.slice(from)}${rest}${secret}`,

@@ -59,7 +59,7 @@ test('of several the one that lasts longest is used', () => {
   expect(judgeAuditor([grant(), longer, grant({ id: 'g-3' })], asked, now)).toEqual({ grant: longer });
 });
 
-test('whatever the grants, only one in force of this person and vendor ever lets in', () => {
+test('whatever the grants, only one in force of this person and vendor ever lets in', async () => {
   const some = fc.record({
     id: fc.string(),
     tenant: fc.constantFrom('north', 'south'),
@@ -69,7 +69,7 @@ test('whatever the grants, only one in force of this person and vendor ever lets
     expiresAt: fc.integer({ min: now - day, max: now + day }),
     revokedAt: fc.option(fc.integer({ min: now - day, max: now }), { nil: undefined }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(some, { maxLength: 6 }), (drawn) => {
       const grants = drawn.map(({ revokedAt, ...one }) =>
         grant({ ...one, ...(revokedAt === undefined ? {} : { revokedAt }) }),

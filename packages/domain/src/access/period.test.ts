@@ -29,9 +29,9 @@ test('a question keeps its bounds where they are narrower', () => {
   expect(narrowedTo({}, {})).toEqual({});
 });
 
-test('a span is covered when every instant of it is within', () => {
+test('a span is covered when every instant of it is within', async () => {
   const span = fc.tuple(fc.integer({ min: 0, max: 300 }), fc.integer({ min: 1, max: 300 }));
-  fc.assert(
+  await fc.assert(
     fc.property(span, ([from, length]) => {
       const all = Array.from({ length }, (_, i) => isWithinPeriod(auditor, from + i)).every(Boolean);
       expect(coversPeriod(auditor, from, from + length)).toBe(all);

@@ -68,8 +68,8 @@ const tree = fc
   .map((n) => Array.from({ length: n }, (_, i) => leafHash(`${i}`)));
 const flip = (hash: Uint8Array) => Uint8Array.from(hash, (b, i) => (i === 7 ? b ^ 1 : b));
 
-test('every leaf is proven in its place, and in no other', () => {
-  fc.assert(
+test('every leaf is proven in its place, and in no other', async () => {
+  await fc.assert(
     fc.property(tree, fc.nat(), (t, pick) => {
       const index = pick % t.length;
       const leaf = leafHash(`${index}`);
@@ -87,8 +87,8 @@ test('every leaf is proven in its place, and in no other', () => {
   );
 });
 
-test('a tree that grew is consistent; one that was rewritten is not', () => {
-  fc.assert(
+test('a tree that grew is consistent; one that was rewritten is not', async () => {
+  await fc.assert(
     fc.property(tree, fc.nat(), fc.nat(), (t, a, b) => {
       const size = (a % t.length) + 1;
       const older = { size, root: rootOf(t, 0, size) };
@@ -119,8 +119,8 @@ test('rejects proof requests that are out of range', () => {
   expect(() => consistencyProof(leaves, 0)).toThrow('no tree of 0 leaves within 8');
 });
 
-test('a frontier that grows in any steps has the root of all its leaves', () => {
-  fc.assert(
+test('a frontier that grows in any steps has the root of all its leaves', async () => {
+  await fc.assert(
     fc.property(tree, fc.array(fc.integer({ min: 0, max: 9 }), { maxLength: 9 }), (t, steps) => {
       let frontier = emptyFrontier;
       for (const step of steps) frontier = grow(frontier, t.slice(frontier.size, frontier.size + step));

@@ -29,10 +29,10 @@ test('the published note opens, and signing its text gives the same bytes', () =
   expect(signNote(text, verifier, privateKey)).toBe(note);
 });
 
-test('changing any byte of a note or key fails verification', () => {
+test('changing any byte of a note or key fails verification', async () => {
   const verifier = parsed(peter);
   const bytes = Buffer.from(note);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(bytes.length - 1), fc.integer({ min: 1, max: 127 }), (at, by) => {
       const changed = Buffer.from(bytes);
       changed[at] = (changed[at] ?? 0) ^ by;

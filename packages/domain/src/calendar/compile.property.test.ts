@@ -9,8 +9,8 @@ import { calendarCase, hour } from './testing/specs.ts';
 const amount = fc.integer({ min: 1, max: 30 * hour });
 const length = fc.integer({ min: 0, max: 6 * dayMs });
 
-test('open time is what a walk along the wall clock finds, where clocks change too', () => {
-  fc.assert(
+test('open time is what a walk along the wall clock finds, where clocks change too', async () => {
+  await fc.assert(
     fc.property(calendarCase, length, ({ spec, from }, ms) => {
       expect(compileCalendar(spec).between(from, from + ms)).toBe(walkBetween(spec, from, from + ms));
     }),
@@ -18,8 +18,8 @@ test('open time is what a walk along the wall clock finds, where clocks change t
   );
 });
 
-test('an amount is used up where a walk along the wall clock uses it up', () => {
-  fc.assert(
+test('an amount is used up where a walk along the wall clock uses it up', async () => {
+  await fc.assert(
     fc.property(calendarCase, amount, ({ spec, from }, ms) => {
       const walked = walkAdd(spec, from, ms, from + 8 * dayMs);
       const added = compileCalendar(spec).add(from, ms);
@@ -30,8 +30,8 @@ test('an amount is used up where a walk along the wall clock uses it up', () => 
   );
 });
 
-test('an instant is open when its quarter of an hour is, and the next opening is the first that is', () => {
-  fc.assert(
+test('an instant is open when its quarter of an hour is, and the next opening is the first that is', async () => {
+  await fc.assert(
     fc.property(calendarCase, ({ spec, from }) => {
       const hours = compileCalendar(spec);
       const begin = Math.floor(from / quarter) * quarter;
@@ -44,8 +44,8 @@ test('an instant is open when its quarter of an hour is, and the next opening is
   );
 });
 
-test('adding and counting are inverse: exactly the amount lies before the instant it is used up', () => {
-  fc.assert(
+test('adding and counting are inverse: exactly the amount lies before the instant it is used up', async () => {
+  await fc.assert(
     fc.property(calendarCase, fc.integer({ min: 1, max: 3000 * hour }), ({ spec, from }, ms) => {
       const hours = compileCalendar(spec);
       const end = hours.add(from, ms);
@@ -55,8 +55,8 @@ test('adding and counting are inverse: exactly the amount lies before the instan
   );
 });
 
-test('a negative amount takes back what a positive one added, to the opening where it began closed', () => {
-  fc.assert(
+test('a negative amount takes back what a positive one added, to the opening where it began closed', async () => {
+  await fc.assert(
     fc.property(calendarCase, fc.integer({ min: 1, max: 3000 * hour }), ({ spec, from }, ms) => {
       const hours = compileCalendar(spec);
       const back = hours.add(hours.add(from, ms), -ms);
@@ -68,8 +68,8 @@ test('a negative amount takes back what a positive one added, to the opening whe
   );
 });
 
-test('counting is additive, and more is never reached sooner', () => {
-  fc.assert(
+test('counting is additive, and more is never reached sooner', async () => {
+  await fc.assert(
     fc.property(calendarCase, length, length, ({ spec, from }, a, b) => {
       const hours = compileCalendar(spec);
       const [middle, end] = [from + a, from + a + b];
@@ -80,8 +80,8 @@ test('counting is additive, and more is never reached sooner', () => {
   );
 });
 
-test('the spans of an interval are apart, in order, and add up to its open time', () => {
-  fc.assert(
+test('the spans of an interval are apart, in order, and add up to its open time', async () => {
+  await fc.assert(
     fc.property(calendarCase, length, ({ spec, from }, ms) => {
       const hours = compileCalendar(spec);
       const spans = hours.spans(from, from + ms);
@@ -95,8 +95,8 @@ test('the spans of an interval are apart, in order, and add up to its open time'
   );
 });
 
-test('no date is both open and closed', () => {
-  fc.assert(
+test('no date is both open and closed', async () => {
+  await fc.assert(
     fc.property(calendarCase, ({ spec, from }) => {
       const hours = compileCalendar(spec);
       const open = new Set(hours.spans(from - dayMs, from + dayMs).map((s) => s.date));
@@ -105,8 +105,8 @@ test('no date is both open and closed', () => {
   );
 });
 
-test('working days there and back lead to the same date, and none lies between a day and the next', () => {
-  fc.assert(
+test('working days there and back lead to the same date, and none lies between a day and the next', async () => {
+  await fc.assert(
     fc.property(calendarCase, fc.integer({ min: 1, max: 300 }), ({ spec, from }, days) => {
       const hours = compileCalendar(spec);
       const dateAt = (at: number) => wallAt(spec.tz, at).date;

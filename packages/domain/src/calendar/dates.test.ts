@@ -2,8 +2,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dateOf, dayOf, isAnnualDay, timeOf, weekdayOf } from './dates.ts';
 
-test('a date and its day number are each other', () => {
-  fc.assert(
+test('a date and its day number are each other', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: -40_000, max: 90_000 }), (day) => {
       expect(dayOf(dateOf(day))).toBe(day);
     }),

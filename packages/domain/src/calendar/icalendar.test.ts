@@ -107,8 +107,8 @@ test('a year without any date is an empty calendar', () => {
   expect(text).not.toContain('VEVENT');
 });
 
-test('no line is longer than 75 octets, no character is torn, and unfolding gives the text back', () => {
-  fc.assert(
+test('no line is longer than 75 octets, no character is torn, and unfolding gives the text back', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme', minLength: 1, maxLength: 200, size: 'max' }), (name) => {
       const spec = aSpec({ holidays: [{ date: '2026-05-01', nameZh: name }] });
       const text = icalendarOf({ ...calendar, spec }, options);

@@ -81,11 +81,11 @@ test('a later notice of the same change begins the period anew', () => {
   expect(refused(notices, '2026-01-15T00:00:00')).toMatch(/^tooEarly/);
 });
 
-test('a later notice never allows an earlier start', () => {
+test('a later notice never allows an earlier start', async () => {
   const instant = fc.integer({ min: at('2026-01-01T00:00:00'), max: at('2026-12-01T00:00:00') });
   // Only notices that lie close together can overtake each other.
   const minutesLater = fc.nat(4 * 24 * 60);
-  fc.assert(
+  await fc.assert(
     fc.property(instant, minutesLater, fc.constantFrom(...noticeKinds), (first, minutes, kind) => {
       const second = first + minutes * 60_000;
       const start = (sentAt: number) => earliestStart(usualNotice, { kind, sentAt });

@@ -96,7 +96,7 @@ test('a rejected change is asked for anew by another approval, and the old one s
   expect(stepsAfter(again, approval('rejected', 1))).toEqual([]);
 });
 
-test('following an approval twice is following it once, and never leaves the way of a change', () => {
+test('following an approval twice is following it once, and never leaves the way of a change', async () => {
   const states = fc.array(
     fc.tuple(
       fc.constantFrom(
@@ -110,7 +110,7 @@ test('following an approval twice is following it once, and never leaves the way
     ),
     { maxLength: 8 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(states, (seen) => {
       let record = aChange();
       for (const one of seen) {

@@ -104,8 +104,8 @@ const anyFile = fc
     }),
   );
 
-test('the way back has the same rows with the sides exchanged, and no rows means no difference', () => {
-  fc.assert(
+test('the way back has the same rows with the sides exchanged, and no rows means no difference', async () => {
+  await fc.assert(
     fc.property(anyFile, anyFile, (one, other) => {
       const [a, b] = [accepted(one), accepted(other)];
       const there = diffContracts(a, b);

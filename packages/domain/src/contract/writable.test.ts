@@ -7,8 +7,8 @@ import { anyFile, someFiles } from './testing/any-file.ts';
 import { accepted, aFile } from './testing/files.ts';
 import { writableFile } from './writable.ts';
 
-test('the source of any contract is accepted again, as the same contract', () => {
-  fc.assert(
+test('the source of any contract is accepted again, as the same contract', async () => {
+  await fc.assert(
     fc.property(anyFile, (file) => {
       const stored = accepted(file);
       const again = accepted(JSON.parse(JSON.stringify(writableFile(stored))));

@@ -21,10 +21,10 @@ test('fractions of a minor unit are floored', () => {
   expect(amountFor(share(1, 'month'), { overrunMs: 1 }, 100)).toBe(0);
 });
 
-test('a percentage is never more than its exact share, and less than one unit below it', () => {
+test('a percentage is never more than its exact share, and less than one unit below it', async () => {
   const fee = fc.integer({ min: 0, max: 10_000_000_000_00 });
   const parts = { year: 1, quarter: 4, month: 12 };
-  fc.assert(
+  await fc.assert(
     fc.property(
       fee,
       fc.integer({ min: 1, max: 100_000 }),

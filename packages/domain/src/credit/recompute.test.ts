@@ -85,8 +85,8 @@ const withinCaps = (credits: Credit[], caps: { month?: number; year?: number } =
   expect(Math.max(...usedBy(credits, 4))).toBeLessThanOrEqual(caps.year ?? Number.MAX_SAFE_INTEGER);
 };
 
-test('no cap is ever exceeded, also after decisions and withdrawals', () => {
-  fc.assert(
+test('no cap is ever exceeded, also after decisions and withdrawals', async () => {
+  await fc.assert(
     fc.property(anyBasis, anyBreaches, anyChoices, (basis, breaches, choices) => {
       const first = creditsFor(basis, untouched(breaches));
       withinCaps(first, basis.credits?.caps);
@@ -96,8 +96,8 @@ test('no cap is ever exceeded, also after decisions and withdrawals', () => {
   );
 });
 
-test('the order in which breaches and standing credits are given changes nothing', () => {
-  fc.assert(
+test('the order in which breaches and standing credits are given changes nothing', async () => {
+  await fc.assert(
     fc.property(anyBasis, anyBreaches, anyChoices, (basis, breaches, choices) => {
       const standing = decide(creditsFor(basis, untouched(breaches)), choices);
       expect(creditsFor(basis, breaches.toReversed(), standing.toReversed())).toEqual(
@@ -107,8 +107,8 @@ test('the order in which breaches and standing credits are given changes nothing
   );
 });
 
-test('computing again from the answer gives the answer', () => {
-  fc.assert(
+test('computing again from the answer gives the answer', async () => {
+  await fc.assert(
     fc.property(anyBasis, anyBreaches, anyChoices, (basis, breaches, choices) => {
       const standing = decide(creditsFor(basis, untouched(breaches)), choices);
       const once = creditsFor(basis, breaches, standing);
@@ -117,8 +117,8 @@ test('computing again from the answer gives the answer', () => {
   );
 });
 
-test('a decided credit keeps its amount whatever breaches come', () => {
-  fc.assert(
+test('a decided credit keeps its amount whatever breaches come', async () => {
+  await fc.assert(
     fc.property(anyBasis, anyBreaches, anyChoices, fc.nat(20), (basis, breaches, choices, n) => {
       const known = untouched(breaches);
       const standing = decide(creditsFor(basis, known.slice(n)), choices);

@@ -101,8 +101,8 @@ const anyWork = fc.array(
   { maxLength: 8 },
 );
 
-test('the order in which work is booked, and booking it in two parts, change nothing', () => {
-  fc.assert(
+test('the order in which work is booked, and booking it in two parts, change nothing', async () => {
+  await fc.assert(
     fc.property(anyWork, fc.nat(300), (work, cut) => {
       const expected = billableMs(work, weights);
       expect(billableMs(work.toReversed(), weights)).toBe(expected);
@@ -118,8 +118,8 @@ test('the order in which work is booked, and booking it in two parts, change not
   );
 });
 
-test('what is drawn is whole, no less than the work, and at most a quarter more for each stretch', () => {
-  fc.assert(
+test('what is drawn is whole, no less than the work, and at most a quarter more for each stretch', async () => {
+  await fc.assert(
     fc.property(anyWork, (work) => {
       const stretches = stretchesOfWork(work);
       const worked = stretches.reduce((total, { from, to }) => total + to - from, 0);

@@ -47,8 +47,8 @@ const play = (books: Books, step: Step, rule: ZeroRule): Books => {
 const sum = (books: Books, of: 'reserved' | 'drawn' | 'billed'): number =>
   [...books.holdings.values()].reduce((total, holding) => total + holding[of], 0);
 
-test('whatever happens, free, reserved and drawn add up to the limit and the counter is the sum of its holdings', () => {
-  fc.assert(
+test('whatever happens, free, reserved and drawn add up to the limit and the counter is the sum of its holdings', async () => {
+  await fc.assert(
     fc.property(anyLimit, anyRule, fc.array(anyStep, { maxLength: 40 }), (limit, rule, steps) => {
       let books: Books = { counter: empty(limit), holdings: new Map() };
       for (const step of steps) {
@@ -68,8 +68,8 @@ test('whatever happens, free, reserved and drawn add up to the limit and the cou
   );
 });
 
-test('every step is idempotent: doing it twice leaves what doing it once left', () => {
-  fc.assert(
+test('every step is idempotent: doing it twice leaves what doing it once left', async () => {
+  await fc.assert(
     fc.property(
       anyLimit,
       anyRule,
@@ -85,8 +85,8 @@ test('every step is idempotent: doing it twice leaves what doing it once left', 
   );
 });
 
-test('a settlement repeated at any later time changes nothing', () => {
-  fc.assert(
+test('a settlement repeated at any later time changes nothing', async () => {
+  await fc.assert(
     fc.property(anyLimit, anyRule, fc.array(anyStep, { maxLength: 20 }), (limit, rule, steps) => {
       const settled: Step = { verb: 'settle', subject: 'T-9', units: 3 };
       let books = play({ counter: empty(limit), holdings: new Map() }, settled, rule);
@@ -124,8 +124,8 @@ const race = (limit: number, rule: ZeroRule, tasks: string[], schedule: number[]
   return [...answers.values()];
 };
 
-test('in no interleaving do two tickets both take the last unit', () => {
-  fc.assert(
+test('in no interleaving do two tickets both take the last unit', async () => {
+  await fc.assert(
     fc.property(fc.nat(3), fc.integer({ min: 2, max: 5 }), fc.array(fc.nat(9)), (limit, n, schedule) => {
       const tasks = Array.from({ length: n }, (_, i) => `T-${i}`);
       const answers = race(limit, 'refuse', tasks, schedule);
@@ -136,8 +136,8 @@ test('in no interleaving do two tickets both take the last unit', () => {
   );
 });
 
-test('where the clause bills, all are served and exactly the units beyond the limit are billed', () => {
-  fc.assert(
+test('where the clause bills, all are served and exactly the units beyond the limit are billed', async () => {
+  await fc.assert(
     fc.property(fc.nat(3), fc.integer({ min: 2, max: 5 }), fc.array(fc.nat(9)), (limit, n, schedule) => {
       const tasks = Array.from({ length: n }, (_, i) => `T-${i}`);
       const billed = race(limit, 'bill', tasks, schedule).map((outcome) =>

@@ -80,7 +80,7 @@ test('what does not hold the person is the very same value', () => {
   expect(scrub(stored, terms, 'nobody')).toBe(stored);
 });
 
-test('nothing is left in any value, and doing it twice changes nothing', () => {
+test('nothing is left in any value, and doing it twice changes nothing', async () => {
   const word = fc.constantFrom(
     'Wang Fang',
     '王芳',
@@ -102,7 +102,7 @@ test('nothing is left in any value, and doing it twice changes nothing', () => {
       fc.dictionary(fc.constantFrom('name', 'email', 'phone', 'text', 'by'), tie('any'), { maxKeys: 4 }),
     ),
   })).any;
-  fc.assert(
+  await fc.assert(
     fc.property(value, (stored) => {
       const clean = scrub(stored, terms, 'erased person p-7');
       expect(holds(clean, terms)).toBe(false);

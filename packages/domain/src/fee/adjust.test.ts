@@ -37,9 +37,9 @@ test('what was not measured moves nothing, and an agreed share always counts', (
   });
 });
 
-test('the sum stays within the limits, and the fee is exact to the minor unit', () => {
+test('the sum stays within the limits, and the fee is exact to the minor unit', async () => {
   const share = fc.integer({ min: -100_000, max: 100_000 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(10 ** 12),
       fc.array(share, { maxLength: 9 }),

@@ -16,9 +16,9 @@ const probes = ({ from }: Case, edges: number[], random: number[]): number[] =>
     (at) => from <= at && at < from + week,
   );
 
-test('in random schedules a site is open exactly when its wall clock says so and no freeze holds', () => {
+test('in random schedules a site is open exactly when its wall clock says so and no freeze holds', async () => {
   const random = fc.array(fc.integer({ min: 0, max: 671 }), { minLength: 3, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(scheduleCase, random, (one, instants) => {
       const open = openWindows(one.schedule, one.from, one.from + week);
       const says = oracleOf(one.schedule, one.around);
@@ -33,8 +33,8 @@ test('in random schedules a site is open exactly when its wall clock says so and
   );
 }, 120_000);
 
-test('a whole week, quarter by quarter', () => {
-  fc.assert(
+test('a whole week, quarter by quarter', async () => {
+  await fc.assert(
     fc.property(scheduleCase, (one) => {
       const open = openWindows(one.schedule, one.from, one.from + week);
       const says = oracleOf(one.schedule, one.around);
@@ -46,8 +46,8 @@ test('a whole week, quarter by quarter', () => {
   );
 }, 120_000);
 
-test('windows are apart, in order, within what was asked for, and touch no freeze', () => {
-  fc.assert(
+test('windows are apart, in order, within what was asked for, and touch no freeze', async () => {
+  await fc.assert(
     fc.property(scheduleCase, ({ schedule, from }) => {
       const open = openWindows(schedule, from, from + week);
       const frozen = frozenSpans(schedule, from, from + week);
@@ -64,9 +64,9 @@ test('windows are apart, in order, within what was asked for, and touch no freez
   );
 });
 
-test('the next window is the first that is long enough, and an emergency never has to wait longer', () => {
+test('the next window is the first that is long enough, and an emergency never has to wait longer', async () => {
   const need = fc.integer({ min: 1, max: 40 }).map((quarters) => quarters * quarter);
-  fc.assert(
+  await fc.assert(
     fc.property(scheduleCase, need, ({ schedule, from }, needMs) => {
       const next = nextWindow(schedule, from, needMs);
       const first = openWindows(schedule, from, from + 3 * week).find((w) => w.to - w.from >= needMs);

@@ -12,8 +12,8 @@ test.each([
   expect(spreadOf(values)).toEqual(spread);
 });
 
-test('a percentile is one of the values, and so many do not exceed it', () => {
-  fc.assert(
+test('a percentile is one of the values, and so many do not exceed it', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(), { minLength: 1 }), (values) => {
       const { median, p90 } = spreadOf(values);
       for (const [percent, value] of [

@@ -12,8 +12,8 @@ const desk: fc.Arbitrary<Marked[]> = fc
   .array(marks, { maxLength: 60 })
   .map((all) => all.map((one, i) => ({ no: `T-${1_001 + i}`, marks: one })));
 
-test('the first of each kind in the period is always drawn, and nothing from outside', () => {
-  fc.assert(
+test('the first of each kind in the period is always drawn, and nothing from outside', async () => {
+  await fc.assert(
     fc.property(desk, (tickets) => {
       const { kinds, tickets: drawn } = sample(of, tickets);
       for (const { marked, drawn: count } of kinds) {
@@ -26,8 +26,8 @@ test('the first of each kind in the period is always drawn, and nothing from out
   );
 });
 
-test('a ticket that was drawn stays so, whatever comes later: the queue only grows', () => {
-  fc.assert(
+test('a ticket that was drawn stays so, whatever comes later: the queue only grows', async () => {
+  await fc.assert(
     fc.property(desk, fc.integer({ min: 1_001, max: 100_000 }), (tickets, until) => {
       const numbers = (all: ReturnType<typeof sample>) => all.tickets.map(({ ticket }) => ticket);
       expect(numbers(sample(of, tickets))).toEqual(

@@ -36,7 +36,7 @@ test.each([
   expect(error?.issues[0]?.path[0]).toBe(field);
 });
 
-test('it speaks for its very domains, and for no other that ends alike', () => {
+test('it speaks for its very domains, and for no other that ends alike', async () => {
   const provider = { emailDomains: ['acme.example'] };
   expect(speaksFor(provider, 'Chen.Jie@ACME.example')).toBe(true);
   for (const email of [
@@ -47,7 +47,7 @@ test('it speaks for its very domains, and for no other that ends alike', () => {
   ])
     expect([email, speaksFor(provider, email)]).toEqual([email, false]);
   expect(speaksFor(provider, 'x@acme.example@evil.example')).toBe(false);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), fc.domain(), (local, domain) => {
       expect(speaksFor(provider, `${local}@${domain}`)).toBe(local !== '' && domain === 'acme.example');
     }),

@@ -81,11 +81,11 @@ test('of the exclusive roles a person has one at most, also one to come; what is
   expect(forbiddenBy('administrator', [ahead], 200)).toBeUndefined();
 });
 
-test('however roles are granted one after another, no two exclusive ones are ever in force together', () => {
+test('however roles are granted one after another, no two exclusive ones are ever in force together', async () => {
   const wanted = fc.array(
     fc.record({ role: fc.constantFrom(...roles), from: fc.nat(300), length: fc.nat(300) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(wanted, fc.nat(600), (list, at) => {
       const trained = [record({ date: 0, expiresAt: 1_000 })];
       const granted: RoleGrant[] = [];

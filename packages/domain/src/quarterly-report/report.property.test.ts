@@ -9,8 +9,8 @@ import { ticketFact } from './ticket-fact.ts';
 
 const { period, until } = someFacts();
 
-test('figures of random desks are what a plain count of their events says', () => {
-  fc.assert(
+test('figures of random desks are what a plain count of their events says', async () => {
+  await fc.assert(
     fc.property(stories, (tickets) => {
       const facts = someFacts({ tickets: tickets.flatMap((one) => ticketFact(one, until) ?? []) });
       const report = quarterlyReport(facts);
@@ -21,8 +21,8 @@ test('figures of random desks are what a plain count of their events says', () =
   );
 });
 
-test('every figure names exactly the tickets it is a count of', () => {
-  fc.assert(
+test('every figure names exactly the tickets it is a count of', async () => {
+  await fc.assert(
     fc.property(stories, (tickets) => {
       const facts = someFacts({ tickets: tickets.flatMap((one) => ticketFact(one, until) ?? []) });
       for (const { metric, value, evidence } of quarterlyReport(facts).figures)

@@ -41,10 +41,10 @@ test('a release that leads into a round it is no part of is refused with that ro
   expect(dependencyCycle(release('a@1.0.0', 'b@*'), others)).toEqual(['b@1.0.0', 'c@1.0.0', 'b@1.0.0']);
 });
 
-test('there is no round exactly when some order installs every need before', () => {
+test('there is no round exactly when some order installs every need before', async () => {
   const names = ['a', 'b', 'c', 'd', 'e'];
   const graph = fc.tuple(...names.map(() => fc.subarray(names, { maxLength: 2 })));
-  fc.assert(
+  await fc.assert(
     fc.property(graph, (needs) => {
       const all = names.map((name, i) =>
         release(`${name}@1.0.0`, ...(needs[i] ?? []).filter((n) => n !== name).map((n) => `${n}@*`)),

@@ -26,14 +26,14 @@ test.each([
   expect([shifts.map(({ person }) => person).join(''), shifts[0].to]).toEqual([order, handover]);
 });
 
-test('no series of edits changes the running shift or the last month, and a repeated edit changes nothing', () => {
+test('no series of edits changes the running shift or the last month, and a repeated edit changes nothing', async () => {
   const edit = fc.record({
     people: fc.array(fc.constantFrom(...'abcde'), { minLength: 1, maxLength: 5 }),
     everyDays: fc.integer({ min: 2, max: 20 }),
     handover: fc.constantFrom('00:00', '09:00', '18:30'),
     timeZone: fc.constantFrom('Asia/Shanghai', 'Europe/Berlin'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { minLength: 1, maxLength: 3 }), (edits) => {
       const edited = edits.reduce(
         (old, one, i) => rotaRow.parse(editedRota(old, { ...rota, ...one }, now + i * day)),

@@ -14,11 +14,11 @@ const lead = { person: 'lead', manages: true };
 const self = (person: string) => ({ person, manages: false });
 const now = at(6);
 
-test('shifts cover the period without holes, and agree with onCall, also across daylight saving', () => {
+test('shifts cover the period without holes, and agree with onCall, also across daylight saving', async () => {
   const start = Date.parse('2026-03-20T00:00:00Z');
   const hours = fc.nat(24 * 30).map((n) => start + n * hour);
   const swap = fc.tuple(hours, fc.integer({ min: 1, max: 200 }), fc.constantFrom('a', 'x'));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(swap, { maxLength: 4 }),
       fc.integer({ min: 2, max: 9 }),

@@ -22,8 +22,8 @@ test('whoever caused it and whoever it is about leave the review to others', () 
   expect(concerns(event, 'zhao.min')).toBe(false);
 });
 
-test('what is written down is never less than half of what happened', () => {
-  fc.assert(
+test('what is written down is never less than half of what happened', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 5_000 }), (happened) => {
       const written = Array.from({ length: happened }, (_, i) => i + 1).filter(isWorthWriting);
       expect((written.at(-1) ?? 0) * 2).toBeGreaterThan(happened);

@@ -48,11 +48,11 @@ test('the hash of a manifest is SHA-256 over its canonical form', () => {
   expect(manifestHash(manifest)).toBe(createHash('sha256').update(text, 'utf8').digest('hex'));
 });
 
-test('the order of members does not change it; any changed member does', () => {
+test('the order of members does not change it; any changed member does', async () => {
   const reversed: Manifest = Object.fromEntries(Object.entries(manifest).reverse()) as typeof manifest;
   expect(manifestHash(reversed)).toBe(manifestHash(manifest));
   const keys = Object.keys(manifest) as (keyof Manifest)[];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...keys), fc.string({ minLength: 1 }), (key, value) => {
       const changed = { ...manifest, [key]: `changed ${value}` };
       expect(manifestHash(changed)).not.toBe(manifestHash(manifest));

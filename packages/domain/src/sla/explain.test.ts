@@ -167,7 +167,7 @@ const someHours = fc.oneof(
   })),
 );
 
-test('every ledger is without gap, and adds up to elapsed and target to the millisecond', () => {
+test('every ledger is without gap, and adds up to elapsed and target to the millisecond', async () => {
   const span = fc.tuple(fc.integer({ min: 0, max: 12 * dayMs }), fc.integer({ min: 1, max: 3 * dayMs }));
   const property = fc.property(
     someHours,
@@ -192,5 +192,5 @@ test('every ledger is without gap, and adds up to elapsed and target to the mill
         expect(ledger.entries.at(-1)).toMatchObject({ totalMs: ms, to: view.dueAt });
     },
   );
-  fc.assert(property, { numRuns: sized(300, 1_500) });
+  await fc.assert(property, { numRuns: sized(300, 1_500) });
 });

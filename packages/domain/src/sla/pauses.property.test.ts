@@ -52,8 +52,8 @@ const apart = (rests: Rest[]): Rest[] => {
   });
 };
 
-test('the order in which pauses were noted changes nothing', () => {
-  fc.assert(
+test('the order in which pauses were noted changes nothing', async () => {
+  await fc.assert(
     fc.property(someRests, someHours, fc.nat(), (pauses, hours, turn) => {
       const [first, ...rest] = pauses;
       const turned = first && turn % 2 === 0 ? [...rest, first] : pauses.toReversed();
@@ -63,8 +63,8 @@ test('the order in which pauses were noted changes nothing', () => {
   );
 });
 
-test('time counted and time lost to pauses are together the time without pauses, to the millisecond', () => {
-  fc.assert(
+test('time counted and time lost to pauses are together the time without pauses, to the millisecond', async () => {
+  await fc.assert(
     fc.property(someRests, someHours, fc.integer({ min: 0, max: horizon }), (pauses, hours, later) => {
       const now = start + later;
       const open = businessHours(hours, calendars);
@@ -78,8 +78,8 @@ test('time counted and time lost to pauses are together the time without pauses,
   );
 });
 
-test('a pause moves the due instant by the open time it takes before it, and by nothing else', () => {
-  fc.assert(
+test('a pause moves the due instant by the open time it takes before it, and by nothing else', async () => {
+  await fc.assert(
     fc.property(someRests, someHours, (pauses, hours) => {
       const { dueAt, targetMs } = plan({ hours, pauses });
       if (dueAt === null) throw new Error('no pause is open');
@@ -94,8 +94,8 @@ test('a pause moves the due instant by the open time it takes before it, and by 
   );
 });
 
-test('splitting a pause in two that touch is the same pause', () => {
-  fc.assert(
+test('splitting a pause in two that touch is the same pause', async () => {
+  await fc.assert(
     fc.property(someRests, fc.integer({ min: 0, max: 90 * hour }), (pauses, cut) => {
       const split = pauses.flatMap(({ from, to }) => {
         const middle = Math.min(from + cut, to);

@@ -63,10 +63,10 @@ test('an unknown time zone is refused by name', () => {
   expect(() => businessHours({ ...office, tz: 'Mars/Olympus' })).toThrow(/Mars\/Olympus/);
 });
 
-test('adding and counting agree: from any start, exactly the amount lies before the instant it is used up', () => {
+test('adding and counting agree: from any start, exactly the amount lies before the instant it is used up', async () => {
   const start = fc.integer({ min: at('2026-01-01T00:00:00'), max: at('2027-12-31T00:00:00') });
   const amount = fc.integer({ min: 1, max: 400 * hour });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(office, berlin), start, amount, (hours, from, ms) => {
       const open = businessHours(hours);
       const end = open.add(from, ms);

@@ -19,9 +19,9 @@ test.each([
   expect(lexed(engine, sql)).toEqual(lexemes);
 });
 
-test.each(['postgresql', 'mysql'])('the lexemes of %s lose no character', (engine) => {
+test.each(['postgresql', 'mysql'])('the lexemes of %s lose no character', async (engine) => {
   const piece = fc.constantFrom(...`' " \` \\ $ $a$ /* */ -- # \n e 1 . 中 😀 \ud800`.split(' '), ' ');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: piece }), (sql) => {
       expect(lexSql(engine, sql).reduce((all, { text }) => all + text, '')).toBe(sql);
     }),

@@ -3,16 +3,13 @@ import { withoutControls } from '@perennial/domain/text/rules';
 import { stringify } from 'csv-stringify/sync';
 import writeExcelFile, { type Cell, type SheetData } from 'write-excel-file/node';
 
-/** Excel decodes `_x001B_` in a string as that character, unless its underscore is encoded too (ECMA-376, ST_Xstring). */
-const excelText = (text: string): string => withoutControls(text).replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_');
-
 const inertCell = (cell: Cell): Cell =>
   typeof cell === 'object' &&
   cell !== null &&
   'type' in cell &&
   cell.type === String &&
   typeof cell.value === 'string'
-    ? { ...cell, type: String, value: excelText(cell.value) }
+    ? { ...cell, type: String, value: withoutControls(cell.value) }
     : cell;
 
 export const xlsxType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';

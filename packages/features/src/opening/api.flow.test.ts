@@ -306,11 +306,7 @@ test('the day, the coverage, the credits and the fee agree with a model that wal
     expect((await get(`credits?contract=${id}`)).items).toHaveLength(missed);
   };
   await fc.assert(
-    fc.asyncProperty(
-      fc.integer({ min: -20, max: 70 }),
-      fc.array(step, { minLength: 2, maxLength: 4 }),
-      agrees,
-    ),
+    fc.property(fc.integer({ min: -20, max: 70 }), fc.array(step, { minLength: 2, maxLength: 4 }), agrees),
     {
       numRuns: sized(8, 150),
       examples: [postponed('met'), postponed('missed')],

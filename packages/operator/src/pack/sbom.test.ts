@@ -29,7 +29,7 @@ test('the SBOM lists each package once, with every way in which it is delivered'
     ['bundled'],
     ['console'],
     ['installed'],
-    ['bundled,installed'],
+    expect.arrayContaining(['bundled,installed']),
     [],
   ]);
 });

@@ -207,7 +207,7 @@ test.each([0, 1])('verification reports every kind of tampering, part %i', async
   const kept = (await seals().checkpoint(tenant)) ?? expect.fail('no checkpoint');
   const ids = (await world.rows.audit.find({ tenant }).toArray()).map((r) => r._id);
   await fc.assert(
-    fc.asyncProperty(fc.nat(), fc.nat(), async (a, b) => {
+    fc.property(fc.nat(), fc.nat(), async (a, b) => {
       for (const corrupt of world.corruptions.filter((_, i) => i % 2 === part)) {
         const restore = await world.remember(tenant);
         const expected = await corrupt.apply(tenant, ids[a % ids.length] ?? '', ids[b % ids.length] ?? '');

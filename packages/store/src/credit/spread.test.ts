@@ -45,8 +45,8 @@ const anyBreaches = fc
   })
   .map((all) => all.map(([version, day, gone], i) => breach(`b${i}`, version, day, gone)));
 
-test('proposed credits never exceed the cap, repeating changes nothing, and the order of breaches does not count', () => {
-  fc.assert(
+test('proposed credits never exceed the cap, repeating changes nothing, and the order of breaches does not count', async () => {
+  await fc.assert(
     fc.property(anyBreaches, (breaches) => {
       const credits = spreadCredits(contractOf, breaches, []);
       expect(credits.reduce((sum, c) => sum + c.amount, 0)).toBeLessThanOrEqual(500);

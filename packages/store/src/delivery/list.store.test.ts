@@ -42,7 +42,7 @@ const newestFirst = (a: Delivery, b: Delivery): number => b.createdAt - a.create
 
 test('the pages of the log hold everything that fits once, newest first', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(drawn, { maxLength: 25 }),
       filter,
       fc.integer({ min: 1, max: 6 }),

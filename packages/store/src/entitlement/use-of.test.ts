@@ -85,8 +85,8 @@ test('a ticket that foresees no hours is opened while anything is left, and refu
   });
 });
 
-test('as far as the clause goes, and not a unit further', () => {
-  fc.assert(
+test('as far as the clause goes, and not a unit further', async () => {
+  await fc.assert(
     fc.property(fc.nat(20), fc.nat(20), fc.nat(40), fc.boolean(), (limit, others, units, closing) => {
       const taken = counter(limit, Math.min(limit, others));
       const act = closing ? settle : reserve;

@@ -10,9 +10,9 @@ const of = (over: Partial<Binding> = {}): Binding => ({
   ...over,
 });
 
-test('what was wrapped comes back for what it was wrapped for', () => {
+test('what was wrapped comes back for what it was wrapped for', async () => {
   const { wrap, unwrap } = wrapper(randomBytes(32));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), fc.uint8Array({ maxLength: 200 }), (tenant, bytes) => {
       expect(unwrap(of({ tenant }), wrap(of({ tenant }), bytes))).toEqual(new Uint8Array(bytes));
     }),

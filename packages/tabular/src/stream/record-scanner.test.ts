@@ -16,9 +16,9 @@ const recordsOf = (bytes, scannerOf) => {
   return records;
 };
 
-test('a record does not depend on what its scanner has read before', () => {
+test('a record does not depend on what its scanner has read before', async () => {
   const texts = fc.array(fc.constantFrom('a', ',', '"', '\n', 'a","b\n'), { maxLength: 40, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (parts) => {
       const [bytes, shared] = [Buffer.from(parts.join('')), newScanner()];
       expect(recordsOf(bytes, () => shared)).toEqual(recordsOf(bytes, newScanner));

@@ -20,7 +20,7 @@ const read = async (content: string | Uint8Array, encoding?: string) => {
   return rows.map(({ line, cells, fault }) => [line, fault?.messageCode ?? cells.join('|')]);
 };
 
-test('the records do not depend on where the pieces end', () => {
+test('the records do not depend on where the pieces end', async () => {
   const cell = fc.string({ unit: fc.constantFrom('a', '库', ',', '"', '\n', '\r\n', ' ') });
   const rows = fc.array(
     fc.tuple(
@@ -29,7 +29,7 @@ test('the records do not depend on where the pieces end', () => {
     ),
     { minLength: 1 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       rows,
       fc.constantFrom('\n', '\r\n', '\r'),

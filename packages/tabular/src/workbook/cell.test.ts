@@ -17,8 +17,8 @@ test.each([
 test('a duration is the same in both date systems', () =>
   expect(displayedText({ kind: 'date', value: '1.5', format: '[h]:mm', since1904: true })).toBe('36:00'));
 
-test('no number becomes another', () => {
-  fc.assert(
+test('no number becomes another', async () => {
+  await fc.assert(
     fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (n) => {
       expect(Number(numberText(String(n)))).toBe(n === 0 ? Number(String(n)) : n);
       expect(Number(numberText(n.toPrecision(17)))).toBe(n === 0 ? Number(n.toPrecision(17)) : n);

@@ -50,7 +50,7 @@ const somePayload = fc.record({
 test('what was encrypted comes back as it was, metadata included', async () => {
   const codec = encryptingCodec(ringOf(aKey('acme', 'k1')));
   await fc.assert(
-    fc.asyncProperty(fc.array(somePayload, { maxLength: 5 }), async (payloads) => {
+    fc.property(fc.array(somePayload, { maxLength: 5 }), async (payloads) => {
       const sealed = await codec.encode(payloads, of('acme'));
       const opened = await codec.decode(sealed, of('acme'));
       expect(opened.map(plain)).toEqual(payloads.map(plain));

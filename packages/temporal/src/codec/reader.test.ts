@@ -42,10 +42,10 @@ test('a key that was not looked up opens nothing', async () => {
   expect(() => openWith(keys, sealPayload(words('a'), south))).toThrow(MissingKeyError);
 });
 
-test('payloads go over the wire and come back as they were', () => {
+test('payloads go over the wire and come back as they were', async () => {
   const bytes = fc.uint8Array({ maxLength: 100 });
   const metadata = fc.dictionary(fc.string({ minLength: 1 }), bytes, { maxKeys: 3, noNullPrototype: true });
-  fc.assert(
+  await fc.assert(
     fc.property(metadata, bytes, (about, data) => {
       const back = fromWire(JSON.parse(JSON.stringify(toWire({ metadata: about, data }))));
       expect(toWire(back)).toEqual(toWire({ metadata: about, data }));

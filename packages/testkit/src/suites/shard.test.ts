@@ -8,8 +8,8 @@ const timedFiles = fc
 const counts = fc.integer({ min: 1, max: 9 });
 const secondsOf = (files) => files.reduce((sum, { seconds }) => sum + seconds, 0);
 
-test('every file is in exactly one piece, whatever order the files were found in', () => {
-  fc.assert(
+test('every file is in exactly one piece, whatever order the files were found in', async () => {
+  await fc.assert(
     fc.property(timedFiles, counts, (files, count) => {
       const pieces = divide(files, count);
       expect(pieces).toHaveLength(count);
@@ -20,8 +20,8 @@ test('every file is in exactly one piece, whatever order the files were found in
   );
 });
 
-test('moving a file to another piece would not make the longest piece shorter', () => {
-  fc.assert(
+test('moving a file to another piece would not make the longest piece shorter', async () => {
+  await fc.assert(
     fc.property(timedFiles, counts, (files, count) => {
       const pieces = divide(files, count).toSorted((a, b) => secondsOf(b) - secondsOf(a));
       for (const { seconds } of pieces[0])

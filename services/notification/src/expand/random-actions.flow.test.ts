@@ -117,7 +117,7 @@ test('the preview is what happens, the offer is what is accepted, and a reader g
   });
   const reached = new Set();
   await fc.assert(
-    fc.asyncProperty(fc.noBias(story), async ({ moves, mailEveryStep, ...ticket }) => {
+    fc.property(fc.noBias(story), async ({ moves, mailEveryStep, ...ticket }) => {
       await store.identity.vendors.changeSettings(scopeOf('administrator'), {
         mailEveryStep,
         reason: 'test',

@@ -1,4 +1,5 @@
 /** Prices, the allocation of payments, and terms that nobody entered, against an independent model. */
+
 import { aClock, aContract, allServices } from '@perennial/domain/contract/testing/files';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
@@ -8,6 +9,7 @@ import { receivePayment } from '@perennial/features/statement/actions/receive';
 import { receivablesOf } from '@perennial/features/statement/queries/balances';
 import { recordHeld } from '@perennial/features/training/actions/record-held';
 import { sized } from '@perennial/testkit/env';
+import { sample } from '@perennial/testkit/sample';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -24,10 +26,7 @@ beforeAll(async () => {
 afterAll(() => store.close());
 
 const scenarioOf = (index) => {
-  const numbers = fc.sample(fc.noBias(fc.nat()), {
-    seed: (fc.readConfigureGlobal().seed ?? 0) + index,
-    numRuns: 500,
-  });
+  const numbers = sample(fc.nat(), 500, (fc.readConfigureGlobal().seed ?? 0) + index);
   const below = (bound) => numbers.pop() % bound;
   const pick = (values) => values[below(values.length)];
   const day = ['08-31', '01-30', '02-15', '03-31', '01-01'][index % 5];

@@ -25,7 +25,7 @@ const step = fc.record({
   yuan: fc.integer({ min: 9_000, max: 12_000 }),
   answer: fc.constantFrom('none', 'none', 'confirm', 'paper'),
 });
-const scenarios = fc.sample(
+const scenarios = await fc.sample(
   fc.noBias(fc.uniqueArray(step, { minLength: 9, maxLength: 9, selector: ({ yuan }) => yuan })),
   3,
 );

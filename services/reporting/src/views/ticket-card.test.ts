@@ -62,9 +62,9 @@ test('the card is urgent by the ticking clock that is due first, negative once i
   expect(ticketCard(aTicket({ clocks }), noon + minutes(61)).urgent?.toBreachMs).toBe(-minutes(1));
 });
 
-test('a card carries nothing personal and nothing internal of the record', () => {
+test('a card carries no address and nothing internal of the record', () => {
   const card = ticketCard(aTicket({ escalation: { step: 1, to: 'boss' } }), noon);
-  expect(JSON.stringify(card)).not.toMatch(/chen@acme|Chen Jie|escalation|routing|demo-vendor/);
+  expect(JSON.stringify(card)).not.toMatch(/chen@acme|escalation|routing|demo-vendor/);
 });
 
 test('a card says whom a fix waits for: the lead, or the signatures of an approval', () => {

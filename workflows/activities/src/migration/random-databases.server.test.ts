@@ -100,11 +100,11 @@ const migrate = async (
 
 const property = (engine: Engine, open: () => Promise<Legacy>) =>
   fc.assert(
-    fc.asyncProperty(databases, fc.tuple(acts, acts), (tables, work) =>
+    fc.property(databases, fc.tuple(acts, acts), (tables, work) =>
       // Clone the tables, so that a failure report shows them before the users' changes.
       migrate(engine, open, structuredClone(tables), work),
     ),
-    { seed, numRuns: 4, interruptAfterTimeLimit: 60_000, markInterruptAsFailure: false, endOnFailure: true },
+    { seed, numRuns: 4, plugins: [fc.interruptAfterTimeLimit(60_000)], endOnFailure: true },
   );
 
 test(

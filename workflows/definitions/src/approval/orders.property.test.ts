@@ -72,9 +72,9 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   ),
 );
 
-test('no order of events reaches approved without the quorum of distinct persons, the author never among them', () => {
+test('no order of events reaches approved without the quorum of distinct persons, the author never among them', async () => {
   let reached = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
       const p = play();
       steps.forEach((one, index) => {
@@ -96,8 +96,8 @@ test('no order of events reaches approved without the quorum of distinct persons
   expect(reached).toBeGreaterThan(50);
 });
 
-test('a rejection that was taken wins over all that comes after it', () => {
-  fc.assert(
+test('a rejection that was taken wins over all that comes after it', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), fc.array(step, { maxLength: 12 }), (before, after) => {
       const p = play();
       before.forEach((one, index) => {
@@ -114,8 +114,8 @@ test('a rejection that was taken wins over all that comes after it', () => {
   );
 });
 
-test('an edit leaves no signature that counts', () => {
-  fc.assert(
+test('an edit leaves no signature that counts', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 15 }), (steps) => {
       const p = play();
       steps.forEach((one, index) => {
@@ -130,8 +130,8 @@ test('an edit leaves no signature that counts', () => {
   );
 });
 
-test('numbers of events have no gaps, and the state is JSON', () => {
-  fc.assert(
+test('numbers of events have no gaps, and the state is JSON', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 20 }), (steps) => {
       const p = play();
       steps.forEach((one, index) => {

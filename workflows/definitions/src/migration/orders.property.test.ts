@@ -25,9 +25,9 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ risk: fc.boolean() }) },
 );
 
-test('no end without everything done or undone, no step without its signatures, nothing lost on the way', () => {
+test('no end without everything done or undone, no step without its signatures, nothing lost on the way', async () => {
   const ends = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...stages),
       fc.array(step, { maxLength: 60, size: 'large' }),

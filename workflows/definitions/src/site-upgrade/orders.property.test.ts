@@ -97,44 +97,47 @@ const mustHold = (game: SiteDriver): void => {
       expect(one.verdict === 'passed' || one.accepted !== undefined).toBe(true);
 };
 
-test.each(plans)('no end without its proof, no order given twice, nobody left outside: %s', (_, plan) => {
-  const ends = new Set<string>();
-  fc.assert(
-    fc.property(fc.array(step, { maxLength: 70, size: 'large' }), fc.boolean(), (happened, asks) => {
-      const game = play({ plan, asks });
-      game.order({ name: 'begin' });
-      for (const one of happened) {
-        if ('answer' in one || 'fail' in one) {
-          const before = game.did.length;
-          game.run(
-            () => ('answer' in one ? { verdict: one.answer } : new Error('x')),
-            () => game.did.length > before || (game.state().asking === undefined && !game.state().current),
-          );
-        } else if ('say' in one)
-          game.say(
-            one.say,
-            {
-              'skip': { reason: 'x' },
-              'keep': { reason: 'x' },
-              'retry': {},
-              'release-writers': { reason: 'x' },
-              'rollback': { reason: 'x', now: asks },
-              'accept': { finding: game.record().blockers[0]?.finding ?? '', reason: 'x' },
-              'postpone': { startsAt: game.now() + 60 * minute },
-              'extend-window': { until: game.now() + 60 * minute, reason: 'x' },
-            }[one.say],
-          );
-        else if ('order' in one) game.order(one.order);
-        else game.wait(one.wait);
-        answerHold(game);
-        mustHold(game);
-        mustSaveWrites(game);
-        mustCopyFirst(game);
-        const { outcome } = game.record();
-        if (outcome !== undefined) ends.add(outcome);
-      }
-    }),
-    { numRuns: 200, seed: 7 },
-  );
-  expect([...ends].sort()).toEqual([...siteOutcomes].sort());
-});
+test.each(plans)(
+  'no end without its proof, no order given twice, nobody left outside: %s',
+  async (_, plan) => {
+    const ends = new Set<string>();
+    await fc.assert(
+      fc.property(fc.array(step, { maxLength: 70, size: 'large' }), fc.boolean(), (happened, asks) => {
+        const game = play({ plan, asks });
+        game.order({ name: 'begin' });
+        for (const one of happened) {
+          if ('answer' in one || 'fail' in one) {
+            const before = game.did.length;
+            game.run(
+              () => ('answer' in one ? { verdict: one.answer } : new Error('x')),
+              () => game.did.length > before || (game.state().asking === undefined && !game.state().current),
+            );
+          } else if ('say' in one)
+            game.say(
+              one.say,
+              {
+                'skip': { reason: 'x' },
+                'keep': { reason: 'x' },
+                'retry': {},
+                'release-writers': { reason: 'x' },
+                'rollback': { reason: 'x', now: asks },
+                'accept': { finding: game.record().blockers[0]?.finding ?? '', reason: 'x' },
+                'postpone': { startsAt: game.now() + 60 * minute },
+                'extend-window': { until: game.now() + 60 * minute, reason: 'x' },
+              }[one.say],
+            );
+          else if ('order' in one) game.order(one.order);
+          else game.wait(one.wait);
+          answerHold(game);
+          mustHold(game);
+          mustSaveWrites(game);
+          mustCopyFirst(game);
+          const { outcome } = game.record();
+          if (outcome !== undefined) ends.add(outcome);
+        }
+      }),
+      { numRuns: 200, seed: 7 },
+    );
+    expect([...ends].sort()).toEqual([...siteOutcomes].sort());
+  },
+);

@@ -173,10 +173,10 @@ test('a long pause causes no lateness and never leaves users offline', () => {
 
 const steps = { backup: step('backup', 3 * hour), apply: [step('install', 3 * hour)], migrate: [] };
 
-test('in random schedules no step runs outside its window, whatever time it takes', () => {
+test('in random schedules no step runs outside its window, whatever time it takes', async () => {
   const length = fc.integer({ min: 1, max: 120 });
   const ends = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(scheduleCase, length, length, length, ({ schedule, from }, backup, install, expected) => {
       const took: Record<string, number> = { 'run backup': backup, 'run install': install };
       const known = ['pre-flight', 'run backup', 'invariants', 'run install', 'verify'];

@@ -176,7 +176,7 @@ test('a cancelled ticket withdraws what it waited for, also when it was only bei
   expect(early.record().state).toBe('cancelled');
 });
 
-test('in any command order, a fix is applied only under its own approval', () => {
+test('in any command order, a fix is applied only under its own approval', async () => {
   const rollback = { instructions: 'put the old rule back' };
   const bodies = {
     'propose-fix': { summary: 'replayed', changeRecord: aRecord, rollback },
@@ -192,7 +192,7 @@ test('in any command order, a fix is applied only under its own approval', () =>
     fc.record({ attempt: fc.integer({ min: 1, max: 4 }), state: fc.constantFrom(...states) }),
     fc.record({ opened: fc.integer({ min: 1, max: 4 }) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
       const game = proposed();
       let now = opening + 10;

@@ -65,12 +65,12 @@ const bodies: { [N in CommandName]: CommandBodies[N] } = {
 
 const approving = { ...someTerms(), approval: { classes: ['code' as const], types: [] } };
 
-test('random commands at random times preserve the state machine invariants', () => {
+test('random commands at random times preserve the state machine invariants', async () => {
   const step = fc.record({
     name: fc.constantFrom(...commandNames),
     wait: fc.integer({ min: 0, max: 30 * hour }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), fc.constantFrom('P1', 'P2', 'P3'), (steps, level) => {
       const game = play({ level, terms: approving });
       let now = opening;

@@ -166,13 +166,13 @@ const firedOnce = (game: Game): void => {
 };
 
 /** A fixed seed makes results reproducible. */
-const every = (numRuns: number, most: number, claim: (scenario: Scenario) => void): void =>
+const every = (numRuns: number, most: number, claim: (scenario: Scenario) => void): Promise<void> =>
   fc.assert(fc.property(someScenario(most), claim), { numRuns, seed: 20_260_214 });
 
 test('random scenarios: state, due, target and elapsed match the oracle', {
   timeout: 480_000,
-}, () => {
-  every(sized(600, 10_000), 10, (scenario) => {
+}, async () => {
+  await every(sized(600, 10_000), 10, (scenario) => {
     const seen = [watchDues(), watchRevisions(), nothingForgotten];
     firedOnce(
       runScenario(scenario, (game, now) => {
@@ -184,8 +184,8 @@ test('random scenarios: state, due, target and elapsed match the oracle', {
 
 test('random scenarios: every ledger adds up to elapsed and target, step by step', {
   timeout: 60_000,
-}, () => {
-  every(sized(120, 600), 10, (scenario) => {
+}, async () => {
+  await every(sized(120, 600), 10, (scenario) => {
     runScenario(scenario, (game, now) => {
       for (const clock of game.record().clocks) explains(clock, now);
     });
@@ -214,8 +214,8 @@ const knownOf = ({ name, state, dueAt, target, hours, level, pauses, revision, .
 
 test('random scenarios: as-of reads reproduce the clocks of every earlier step', {
   timeout: 60_000,
-}, () => {
-  every(sized(120, 600), 10, (scenario) => {
+}, async () => {
+  await every(sized(120, 600), 10, (scenario) => {
     const steps = new Map<number, Clock[]>();
     // Of two steps at one instant the later one is what was known then.
     const game = runScenario(scenario, (g, now) => steps.set(now, g.record().clocks));

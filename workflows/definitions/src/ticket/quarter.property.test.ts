@@ -81,8 +81,8 @@ const keptPlainly = (tickets: ReturnType<typeof played>[]) => {
   return { part: due.filter(({ at, answer }) => answer <= at).length, whole: due.length };
 };
 
-test('metrics of random desks match a plain count of their event logs', () => {
-  fc.assert(
+test('metrics of random desks match a plain count of their event logs', async () => {
+  await fc.assert(
     fc.property(fc.array(aGame, { maxLength: 8 }), (games) => {
       const tickets = games.map((game, i) => played(game, i));
       const of = { period, until: period.to };
@@ -123,7 +123,7 @@ test('the generated desks include responses, resolutions and reopenings', () => 
   });
 });
 
-test('a what-if gives what the desk would have recorded under the other terms', () => {
+test('a what-if gives what the desk would have recorded under the other terms', async () => {
   const office = { kind: 'weekdays', tz: 'Asia/Shanghai', from: '09:00', to: '18:00' };
   const clocks = [
     aPolicy('response', 2 * hour, { hours: office }),
@@ -133,7 +133,7 @@ test('a what-if gives what the desk would have recorded under the other terms', 
   const other = someTerms({ levels: { P1: { clocks }, P2: { clocks }, P3: { clocks } } });
   const of = { period, until: period.to };
   const outcomes = new Set();
-  fc.assert(
+  await fc.assert(
     fc.property(aGame, (game) => {
       const [past, expected] = [played(game, 0), played(game, 0, other)];
       fc.pre(past.openedAt < period.to && past.events.every(({ at }) => at <= period.to));

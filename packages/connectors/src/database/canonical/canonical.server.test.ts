@@ -1,8 +1,10 @@
 /** Compares the mapper's output with what a real PostgreSQL prints after loading it by COPY. */
+
 import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
 import { canonicalOf } from '@perennial/domain/migration/value/canonical';
 import { Trace } from '@perennial/domain/migration/value/trace';
 import { zoneClock } from '@perennial/domain/migration/value/zone-clock';
+import { sample } from '@perennial/testkit/sample';
 import * as fc from 'fast-check';
 import type pg from 'pg';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -62,8 +64,6 @@ const emitted = (column: ColumnInfo, inputs: readonly string[], zone?: string) =
   return texts;
 };
 
-const sample = <T>(arbitrary: fc.Arbitrary<T>, count: number): T[] =>
-  fc.sample(arbitrary, { seed: 11, numRuns: count });
 const digits = (most: number) =>
   fc.string({ unit: fc.constantFrom(...'0123456789'), minLength: 1, maxLength: most });
 const sign = fc.constantFrom('', '-', '+');

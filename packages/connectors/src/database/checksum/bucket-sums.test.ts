@@ -21,8 +21,8 @@ const table = fc.uniqueArray(fc.tuple(fc.string({ maxLength: 6 }), cell, cell), 
   maxLength: 20,
 });
 
-test('the order of rows and the way they are cut into chunks make no difference', () => {
-  fc.assert(
+test('the order of rows and the way they are cut into chunks make no difference', async () => {
+  await fc.assert(
     fc.property(table, fc.nat(), (rows, cut) => {
       const at = cut % (rows.length + 1);
       const parts = sumOf(rows.slice(at).reverse());
@@ -33,8 +33,8 @@ test('the order of rows and the way they are cut into chunks make no difference'
   );
 });
 
-test('one changed, lost, doubled or added value shows, in the bucket of its key', () => {
-  fc.assert(
+test('one changed, lost, doubled or added value shows, in the bucket of its key', async () => {
+  await fc.assert(
     fc.property(
       table,
       fc.nat(),

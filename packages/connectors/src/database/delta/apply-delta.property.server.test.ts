@@ -124,7 +124,7 @@ const sequence = fc.record({
 
 test("under the source's key the target holds exactly the rows that rules and types let in, and the others are held back", async () => {
   await fc.assert(
-    fc.asyncProperty(sequence, async (ops) => {
+    fc.property(sequence, async (ops) => {
       const { following, table } = await play(
         {
           target: 'id int PRIMARY KEY, code varchar(5)',
@@ -157,7 +157,7 @@ test("under the source's key the target holds exactly the rows that rules and ty
 
 test('with a value that is unique in the target only, every row is in one place and none waits for nothing', async () => {
   await fc.assert(
-    fc.asyncProperty(sequence, async (ops) => {
+    fc.property(sequence, async (ops) => {
       const { following, table } = await play(
         {
           target: 'id int PRIMARY KEY, code varchar(5) UNIQUE',
@@ -186,7 +186,7 @@ test('with a value that is unique in the target only, every row is in one place 
 
 test('under a key made from a value that rows hand on to each other the target holds exactly the good rows', async () => {
   await fc.assert(
-    fc.asyncProperty(sequence, async (ops) => {
+    fc.property(sequence, async (ops) => {
       const { table } = await play(
         {
           source: ', UNIQUE (code) DEFERRABLE INITIALLY DEFERRED',

@@ -28,9 +28,9 @@ const read = async (bytes, settings = {}, extension = '.xlsx') => {
   };
 };
 
-test('a sheet gives exactly its amounts, or a doubt at the right cell', () =>
-  fc.assert(
-    fc.asyncProperty(randomSheets(['客户', '日期', '金额'], { foreign: false }), async (sheet) => {
+test('a sheet gives exactly its amounts, or a doubt at the right cell', async () =>
+  await fc.assert(
+    fc.property(randomSheets(['客户', '日期', '金额'], { foreign: false }), async (sheet) => {
       const { rows, units, doubts } = await read(sheet.bytes);
       if (sheet.doubtful && !sheet.isMerged) return void expect(doubts.join()).toContain(sheet.doubtful);
       expect([doubts, Number(units[0]?.factor ?? 1)]).toEqual([[], sheet.factor]);

@@ -17,10 +17,10 @@ test('one fast chunk makes the next four times as large at most, and none is lar
   expect(rowsOfNext(recent(0, 0), { rows: 30 })).toBe(30);
 });
 
-test('whatever was measured, there is a row in it, and never more than allowed', () => {
+test('whatever was measured, there is a row in it, and never more than allowed', async () => {
   const n = fc.integer({ min: 0, max: 10_000_000 });
   const positive = fc.integer({ min: 1, max: 1_000_000 });
-  fc.assert(
+  await fc.assert(
     fc.property(n, n, positive, positive, (read, tookMs, rows, targetMs) => {
       const next = rowsOfNext(recent(read, tookMs), { rows, targetMs });
       expect(Number.isInteger(next) && next >= 1 && next <= rows).toBe(true);

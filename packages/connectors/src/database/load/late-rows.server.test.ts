@@ -98,7 +98,7 @@ test('orphans are tried all at once, however few chunks the lane takes in a turn
 test('whatever rows refer to, in circles too, all with a parent are there and the accounts are exact', async () => {
   let made = 0;
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.option(fc.nat({ max: 60 })), { minLength: 1, maxLength: 50 }),
       fc.integer({ min: 1, max: 20 }),
       async (parents, rows) => {

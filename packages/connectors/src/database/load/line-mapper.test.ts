@@ -192,7 +192,7 @@ test('any plan makes of any rows the same by their bytes as row by row', async (
   let written = 0;
   let held = 0;
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       plan,
       fc.array(fc.array(row, { minLength: 1, maxLength: 6 }), { maxLength: 3 }),
       async (table, blocks) => {

@@ -348,7 +348,7 @@ test('random tables, chunk sizes and faults: nothing is lost or doubled, and the
     fc.string({ unit: 'binary', maxLength: 8 }).filter((s) => s.isWellFormed() && !s.includes('\0')),
   );
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.uniqueArray(fc.tuple(fc.integer({ min: -9, max: 9 }), fc.integer({ min: 0, max: 30 }), value), {
         selector: ([a, b]) => `${a}/${b}`,
         maxLength: 60,

@@ -24,6 +24,8 @@ export const connectMysql = async (
       ...address,
       ...options,
       stream: link?.stream,
+      // Without TLS, MySQL 8 takes a first login only with the password encrypted to the server's key.
+      allowPublicKeyRetrieval: true,
       ...(needsTls && { ssl: { rejectUnauthorized: true, verifyIdentity: true } }),
     });
     // Prevents an unhandled error event on an idle connection; the next query rejects anyway.

@@ -20,7 +20,7 @@ test('repeated and missing keys are counted as a set does', async () => {
     return hashes;
   };
   const some = fc.array(fc.stringMatching(/^[a-f]{1,2}$/), { maxLength: 3_000 });
-  fc.assert(
+  await fc.assert(
     fc.property(some, some, (mine, theirs) => {
       expect(of(mine).repeated()).toBe(mine.length - new Set(mine).size);
       const known = new Set(theirs);

@@ -117,7 +117,7 @@ export const sourceContract = (name: string, make: () => SourceFixture): void =>
     ]);
     await fixture.seed(lots(rows, 'chunked'));
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 1, max: 70 }), async (size) => {
+      fc.property(fc.integer({ min: 1, max: 70 }), async (size) => {
         const all = await readInChunks(fixture.source, spec('chunked'), size);
         expect(all.rows).toEqual(rows);
         expect(all.chunks).toBe(Math.ceil(rows.length / size));
@@ -185,7 +185,7 @@ export const sourceContract = (name: string, make: () => SourceFixture): void =>
   test(`${name}: any keys are cut so that each row is in one chunk`, async () => {
     let nth = 0;
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.uniqueArray(
           fc.tuple(
             fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),

@@ -45,7 +45,9 @@ for (const { name, missing, start, users } of servers)
     const urlOf = (parts) => Object.assign(new URL(isPostgres ? server.url : server.url()), parts).href;
     const session = async (database, ...statements) => {
       const url = urlOf(database && { pathname: database });
-      const client = isPostgres ? new pg.Client(url) : await mysql.createConnection(url);
+      const client = isPostgres
+        ? new pg.Client(url)
+        : await mysql.createConnection({ allowPublicKeyRetrieval: true, uri: url });
       await client.connect();
       for (const sql of statements) await client.query(sql);
       const one = { client, id: client.processID ?? client.threadId };

@@ -27,7 +27,7 @@ for (const [name, isMissing, start, kill] of [
     const sql = async (text) => (await admin.query(text))[0];
     const url = (user, database = 'erp') => `mysql://${user}:s3cret@127.0.0.1:${server.port}/${database}`;
     const connect = async (user, database) => {
-      const session = await createConnection(url(user, database));
+      const session = await createConnection({ allowPublicKeyRetrieval: true, uri: url(user, database) });
       session.on('error', () => session.destroy());
       onTestFinished(() => session.destroy());
       return session;
@@ -44,7 +44,11 @@ for (const [name, isMissing, start, kill] of [
         FROM information_schema.events ORDER BY 1`);
     beforeAll(async () => {
       server = await start();
-      admin = await createConnection({ uri: server.url(), multipleStatements: true });
+      admin = await createConnection({
+        allowPublicKeyRetrieval: true,
+        uri: server.url(),
+        multipleStatements: true,
+      });
       await sql(`CREATE DATABASE erp; CREATE DATABASE erp_2; USE erp; CREATE USER ${users.map((user) => `${user} IDENTIFIED BY 's3cret'`)};
         CREATE TABLE lot (id int); CREATE TABLE old (id int); CREATE TABLE legacy.lot (id int);
         GRANT ALL ON erp.* TO erp WITH GRANT OPTION; GRANT ALL ON erp_2.* TO erp WITH GRANT OPTION;
@@ -238,7 +242,11 @@ for (const [name, isMissing, start, kill] of [
       ['USE legacy; BEGIN; SELECT * FROM erp.lot', /Sessions: \d+\s+\w+@/],
     ])('no idle session is ended for %s', async (statements, message) => {
       const idle = await connect('reader');
-      const holder = await createConnection({ uri: server.url(), multipleStatements: true });
+      const holder = await createConnection({
+        allowPublicKeyRetrieval: true,
+        uri: server.url(),
+        multipleStatements: true,
+      });
       onTestFinished(() => holder.destroy());
       await holder.query(statements);
       expect(() => siteOf().blockers({ PERENNIAL_END_SESSIONS: '1' })).toThrow(message);
@@ -246,7 +254,11 @@ for (const [name, isMissing, start, kill] of [
     });
 
     test('a prepared transaction is named, and left for its owner', async () => {
-      const holder = await createConnection({ uri: server.url(), multipleStatements: true });
+      const holder = await createConnection({
+        allowPublicKeyRetrieval: true,
+        uri: server.url(),
+        multipleStatements: true,
+      });
       await holder.query(
         "XA START 'mes-7'; INSERT INTO erp.lot VALUES (7); XA END 'mes-7'; XA PREPARE 'mes-7'",
       );

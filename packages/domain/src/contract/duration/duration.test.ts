@@ -45,8 +45,8 @@ test('reading a text that was never checked throws', () => {
   expect(() => msOf('soon')).toThrow('soon');
 });
 
-test('a formatted duration reads back as the same', () => {
-  fc.assert(
+test('a formatted duration reads back as the same', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 300_000_000 }), (seconds) => {
       expect(msOf(formatDuration(seconds * 1_000))).toBe(seconds * 1_000);
     }),

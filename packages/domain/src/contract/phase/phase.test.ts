@@ -83,8 +83,8 @@ const anyPhase = fc
   })
   .map(({ days, ...rest }) => ({ from: dates[Math.min(...days)], to: dates[Math.max(...days)], ...rest }));
 
-test('phases are refused exactly when some day, module and tier is claimed twice', () => {
-  fc.assert(
+test('phases are refused exactly when some day, module and tier is claimed twice', async () => {
+  await fc.assert(
     fc.property(fc.array(anyPhase, { maxLength: 4 }), (given) => {
       const claims = given.flatMap(({ from = '', to = '', modules: of, tiers: who = [...tiers] }) =>
         dates

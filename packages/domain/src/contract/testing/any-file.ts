@@ -1,4 +1,5 @@
 /** Generates valid contract files with any combination of clauses and notations. */
+import { sample } from '@perennial/testkit/sample';
 import * as fc from 'fast-check';
 import { serviceKeys } from '../../entitlement/rules.ts';
 import { aFile, aPhase } from './files.ts';
@@ -131,4 +132,4 @@ export const anyFile = some(
   },
 ).map(aFile);
 
-export const someFiles = (count: number) => fc.sample(anyFile, count);
+export const someFiles = (count: number) => sample(anyFile, count);

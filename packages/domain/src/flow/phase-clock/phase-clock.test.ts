@@ -12,9 +12,9 @@ import { beginPhase, dueOf, phaseRequest, plannedBy } from './rules.ts';
 
 const hour = 3_600_000;
 
-test('around the clock the instants are those of the SLA engine, to the millisecond', () => {
+test('around the clock the instants are those of the SLA engine, to the millisecond', async () => {
   const ms = fc.integer({ min: 1, max: 90 * 24 * hour });
-  fc.assert(
+  await fc.assert(
     fc.property(ms, ms, fc.nat(hour), (startedAt, plannedMs, pausedMs) => {
       const clock: PhaseClock = { startedAt, plannedMs, pausedMs };
       const pauses = [{ from: startedAt, to: startedAt + pausedMs }];

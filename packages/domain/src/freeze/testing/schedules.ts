@@ -1,4 +1,5 @@
 /** Random schedules around the days on which clocks change, months turn and holidays fall. */
+import { sample } from '@perennial/testkit/sample';
 import * as fc from 'fast-check';
 import { dateOf, dayMs } from '../../calendar/dates.ts';
 import { type CalendarSpec, weekdays } from '../../calendar/rules.ts';
@@ -42,7 +43,7 @@ const calendarNear = (date: string): fc.Arbitrary<CalendarSpec> =>
 const places = changes.map(([timeZone, around]) => ({
   timeZone,
   around,
-  specs: fc.sample(calendarNear(around), 50),
+  specs: sample(calendarNear(around), 50),
 }));
 
 export type Case = { schedule: SiteSchedule; around: string; from: number };

@@ -259,9 +259,9 @@ describe('whatever the new system holds', () => {
     return { refused: false, again: brought(after).row, row: now.row };
   };
 
-  test('is either refused, or brought here again as it is; and put back twice changes nothing more', () => {
+  test('is either refused, or brought here again as it is; and put back twice changes nothing more', async () => {
     let taken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(values, (change) => {
         const now = changed(brought(before), change);
         const { refused, again, row } = apply(before, now);

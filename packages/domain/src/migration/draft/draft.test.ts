@@ -34,8 +34,8 @@ const meaning = (plan: Plan, source: SchemaInfo) => ({
     .toSorted((a, b) => a.name.localeCompare(b.name)),
 });
 
-test('the short text of a draft expands to the whole plan', () =>
-  fc.assert(
+test('the short text of a draft expands to the whole plan', async () =>
+  await fc.assert(
     fc.property(schemaPairs(), (pair) => {
       const { plan, text } = draftPlan(pair.source, pair.target);
       const expanded = expandPlan(read(text).plan, pair.source, pair.target);
@@ -44,8 +44,8 @@ test('the short text of a draft expands to the whole plan', () =>
     { seed: 6, numRuns: 60 },
   ));
 
-test('whatever the tables and columns are called, each finds its own', () =>
-  fc.assert(
+test('whatever the tables and columns are called, each finds its own', async () =>
+  await fc.assert(
     fc.property(schemaPairs(), (pair) => {
       const { plan } = draftPlan(pair.source, pair.target);
       for (const { source, target, columns } of pair.tables) {
@@ -91,8 +91,8 @@ test('a sheet of a workbook is known by its own name', () => {
   ]);
 });
 
-test('the check of a draft finds what only its author can decide, all of it and nothing else', () =>
-  fc.assert(
+test('the check of a draft finds what only its author can decide, all of it and nothing else', async () =>
+  await fc.assert(
     fc.property(schemaPairs(), (pair) => {
       const { plan } = draftPlan(pair.source, pair.target);
       const found = checkPlan(plan, pair.source, pair.target, {}).filter(
@@ -108,8 +108,8 @@ test('the check of a draft finds what only its author can decide, all of it and 
     { seed: 8, numRuns: 100 },
   ));
 
-test('what the check has nothing against can be carried out', () =>
-  fc.assert(
+test('what the check has nothing against can be carried out', async () =>
+  await fc.assert(
     fc.property(schemaPairs(), ({ source, target }) => {
       const { plan } = draftPlan(source, target);
       const broken = errorsOf(plan, { source, target }).map((one) => one.path);
@@ -124,8 +124,8 @@ test('what the check has nothing against can be carried out', () =>
     { seed: 10, numRuns: 50 },
   ));
 
-test('tables stand in an order in which they can be loaded', () =>
-  fc.assert(
+test('tables stand in an order in which they can be loaded', async () =>
+  await fc.assert(
     fc.property(schemaPairs(), (pair) => {
       const { plan } = draftPlan(pair.source, pair.target);
       const places = new Map(plan.tables.map(({ to }, i) => [to, i]));

@@ -107,8 +107,8 @@ describe('conversions are exact', () => {
     expect(times(value, factor, scale)).toBe(result),
   );
   test('text is no number', () => expect(times('12 kg', '1', 0)).toEqual({ rule: 'convert.number' }));
-  test('there and back is the same where nothing was rounded', () => {
-    fc.assert(
+  test('there and back is the same where nothing was rounded', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: -(10n ** 20n), max: 10n ** 20n }), (n) => {
         const there = times(`${n}`, '0.001', 3);
         expect(typeof there === 'string' && times(there, '1000', 0)).toBe(`${n}`);
@@ -158,8 +158,8 @@ describe('dates as text', () => {
   test.each(['YYYY-MM', 'YYYY-MM-DD hh', '[YYYY-MM-DD', 'YYYY-MM-DD]', ''])('%j is no format', (format) => {
     expect(() => read(format, '2024')).toThrow(UnusablePlan);
   });
-  test('every day is read back in every format', () => {
-    fc.assert(
+  test('every day is read back in every format', async () => {
+    await fc.assert(
       fc.property(
         fc.date({ min: new Date('1970-01-01'), max: new Date('2069-12-31'), noInvalidDate: true }),
         (at) => {
@@ -198,7 +198,7 @@ describe('conditions', () => {
 });
 
 describe('patterns', () => {
-  test('of a plain form mean the same to both engines', () => {
+  test('of a plain form mean the same to both engines', async () => {
     const piece = fc.tuple(
       fc.constantFrom('A', '0', '-', '_', ' ', '[A-Z]', '[a-f0-9_]', '[0-9-]', '\\d', '\\.', '\\+'),
       fc.constantFrom('', '', '{2}'),
@@ -211,7 +211,7 @@ describe('patterns', () => {
       )
       .map(([pieces, last, end]) => `^${pieces.flat().join('')}${last}${end}`);
     const text = fc.string({ unit: fc.constantFrom(...'AZa09-_ .+\n', '导', '𠂇'), maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(form, text, (pattern, value) => {
         // Wrapping it in a group keeps its meaning but disables the native RegExp fast path.
         const other = `(?:${pattern.slice(1).replace(/\$$/, '')})`;

@@ -74,10 +74,10 @@ test.each([
   [{ ...aPlan(), tables: {} }],
 ])('of %j nothing is left', (value) => expect(validPart(value)).toBeUndefined());
 
-test('whatever is broken, an end is found, and what is left is a plan', () => {
+test('whatever is broken, an end is found, and what is left is a plan', async () => {
   const places = ['', '/0', '/0/columns', '/0/columns/0', '/0/columns/1/value', '/1/name', '/1/columns/0/to'];
   const breakage = fc.tuple(fc.constantFrom(...places), fc.anything());
-  fc.assert(
+  await fc.assert(
     fc.property(breakage, ([place, value]) => {
       const left = validPart(changed(`/tables${place}`, value));
       if (left !== undefined) expect(readPlan(left.plan)).toHaveProperty('plan');

@@ -98,7 +98,7 @@ test('only approvals that are pending are waited for', () => {
   expect(progressOf(run({ approvals }), 0).waitingFor).toEqual(['M-1.load.2']);
 });
 
-test('whatever a run holds, parts lie between 0 and 1, and 1 means that all is copied', () => {
+test('whatever a run holds, parts lie between 0 and 1, and 1 means that all is copied', async () => {
   const counts = fc.nat(1_000_000);
   const tables = fc.array(
     fc.record({
@@ -109,7 +109,7 @@ test('whatever a run holds, parts lie between 0 and 1, and 1 means that all is c
     }),
     { maxLength: 6 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(tables, (given) => {
       const of = progressOf(run({ tables: given.map((one) => table(one)) }), 0);
       for (const { done, leftMs } of [...of.tables, of.total]) {

@@ -42,8 +42,8 @@ const text = fc.string({
   maxLength: 8,
 });
 
-test.each(fixes)('what passes by its bytes is what %s leaves as it is', (name) => {
-  fc.assert(
+test.each(fixes)('what passes by its bytes is what %s leaves as it is', async (name) => {
+  await fc.assert(
     fc.property(text, (value) => {
       if (passes([fix(name)], value)) expect(fixOf[name](value)).toBe(value);
     }),

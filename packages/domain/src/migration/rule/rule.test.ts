@@ -51,8 +51,8 @@ describe('fixes', () => {
   const anyText = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: 'grapheme' }));
   test.each(fixes.filter((fix) => fix !== 'upper' && fix !== 'undouble-encoding'))(
     '%s done twice changes nothing more',
-    (fix) => {
-      fc.assert(
+    async (fix) => {
+      await fc.assert(
         fc.property(anyText, (text) => {
           const once = fixOf[fix](text);
           expect(once === null ? null : fixOf[fix](once)).toBe(once);
@@ -61,8 +61,8 @@ describe('fixes', () => {
       );
     },
   );
-  test('nfc is the whole of NFC, though it looks before it leaps', () => {
-    fc.assert(
+  test('nfc is the whole of NFC, though it looks before it leaps', async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         expect(fixOf.nfc(text)).toBe(text.normalize('NFC'));
       }),
@@ -98,12 +98,12 @@ describe('text that was encoded twice', () => {
     expect(undouble('瀵肩\ufffd')).toBe('瀵肩\ufffd');
     expect(undouble('å¯¼ç®')).toBe('å¯¼ç®');
   });
-  test('no name of common characters is taken for it', () => {
+  test('no name of common characters is taken for it', async () => {
     // Characters of GB 2312's first level, as names are made of; every row of three is tried by chance.
     const common = fc
       .tuple(fc.integer({ min: 0xb0, max: 0xd7 }), fc.integer({ min: 0xa1, max: 0xf9 }))
       .map(([lead, trail]) => gbk.decode(Uint8Array.of(lead, trail)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(common, { minLength: 1, maxLength: 6 }), (characters) => {
         const name = characters.join('');
         expect(undouble(name)).toBe(name);
@@ -142,9 +142,9 @@ describe('checks of the domain', () => {
     expect(checkers[check](bad)).toBe(false);
   });
 
-  test('one wrong digit always shows, and so do most neighbours that changed places', () => {
+  test('one wrong digit always shows, and so do most neighbours that changed places', async () => {
     const body = fc.string({ unit: fc.constantFrom(...'0123456789'), minLength: 13, maxLength: 13 });
-    fc.assert(
+    await fc.assert(
       fc.property(body, fc.nat(13), fc.integer({ min: 1, max: 9 }), (digits, at, by) => {
         const right = [...'0123456789'].map((last) => digits + last).find(hasCheckDigit) ?? '';
         const changed = `${(Number(right[at]) + by) % 10}`;

@@ -43,7 +43,7 @@ describe('wall clocks of a zone become instants', () => {
     expect(wall('2026-03-29 02:30:00+02')).toEqual(refused('zone.missing'));
   });
 
-  test('an instant is read back on the wall it came from', () => {
+  test('an instant is read back on the wall it came from', async () => {
     const zones = [
       'Asia/Shanghai',
       'Europe/Berlin',
@@ -51,7 +51,7 @@ describe('wall clocks of a zone become instants', () => {
       'Pacific/Apia',
       'Australia/Lord_Howe',
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...zones),
         fc.integer({ min: -2_000_000_000, max: 12_000_000_000 }),

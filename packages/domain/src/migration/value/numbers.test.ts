@@ -59,12 +59,12 @@ describe('decimals are reckoned as text', () => {
     expect(lossy('9999.999')).toEqual({ ...refused('value.range'), lost: true });
   });
 
-  test('what is taken has the value it had', () => {
+  test('what is taken has the value it had', async () => {
     const scaled = (text: string): bigint => {
       const [whole = '', part = ''] = text.split('.');
       return BigInt(whole + part.padEnd(6, '0'));
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.bigInt({ min: -(10n ** 17n), max: 10n ** 17n }), fc.nat(6), (units, scale) => {
         const digits = `${units < 0n ? -units : units}`.padStart(scale + 1, '0');
         const at = digits.length - scale;

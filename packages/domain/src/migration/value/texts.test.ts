@@ -8,11 +8,11 @@ const refused = (rule: string) => ({ text: null, rule });
 describe('text', () => {
   const six = takenBy(aColumn('character varying(6)', 'text', { length: 6 }));
   const char = takenBy(aColumn('character(6)', 'text', { length: 6 }));
-  test('characters are counted, not halves of them', () => {
+  test('characters are counted, not halves of them', async () => {
     // U+20087 takes four bytes in GB18030 and two units here.
     expect(six('𠂇𠂇𠂇𠂇𠂇𠂇')).toEqual({ text: '𠂇𠂇𠂇𠂇𠂇𠂇' });
     expect(six('𠂇𠂇𠂇𠂇𠂇𠂇a')).toEqual(refused('value.length'));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(charactersOf(text)).toBe([...text].length);
       }),
@@ -104,8 +104,8 @@ describe('JSON', () => {
     for (const number of ['9007199254740993', '"1"', '1', '1.0'])
       expect(jsonb(number)).toEqual({ text: number });
   });
-  test('its text means what the document means', () => {
-    fc.assert(
+  test('its text means what the document means', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ noUnicodeString: false }), (value) => {
         // NUL is refused, as jsonb cannot store it.
         fc.pre(!JSON.stringify(value).includes('\\u0000'));

@@ -108,8 +108,8 @@ const anyCheck = fc
 describe('whatever is measured', () => {
   const runs = { seed: 20_261_218, numRuns: 2_000 };
 
-  test('without data nothing passes', () => {
-    fc.assert(
+  test('without data nothing passes', async () => {
+    await fc.assert(
       fc.property(anyCheck, fc.nat(8), fc.option(fc.string()), (one, n, before) => {
         const result = evaluateHealth(one, Array(n).fill(nothing), before ?? undefined);
         expect(result?.verdict ?? 'inconclusive').toBe('inconclusive');
@@ -118,8 +118,8 @@ describe('whatever is measured', () => {
     );
   });
 
-  test('an end is reached with the last measurement at the latest, and stays once it failed', () => {
-    fc.assert(
+  test('an end is reached with the last measurement at the latest, and stays once it failed', async () => {
+    await fc.assert(
       fc.property(anyCheck, fc.array(anyMeasurement, { minLength: 6, maxLength: 6 }), (one, all) => {
         const ends = all.map((_, i) => evaluateHealth(one, all.slice(0, i + 1))?.verdict);
         expect(ends[(one.count ?? 1) - 1]).toBeDefined();
@@ -131,8 +131,8 @@ describe('whatever is measured', () => {
     );
   });
 
-  test('one failure more than its limit never passes', () => {
-    fc.assert(
+  test('one failure more than its limit never passes', async () => {
+    await fc.assert(
       fc.property(anyCheck, fc.array(anyMeasurement, { maxLength: 6 }), (one, others) => {
         const bad = Array<Measurement>((one.failureLimit ?? 0) + 1).fill(page(false));
         expect(evaluateHealth(one, [...others, ...bad])?.verdict).not.toBe('passed');
@@ -141,8 +141,8 @@ describe('whatever is measured', () => {
     );
   });
 
-  test('the median lies between the least and the greatest, whatever the order', () => {
-    fc.assert(
+  test('the median lies between the least and the greatest, whatever the order', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer(), { minLength: 1 }), (numbers) => {
         const median = medianOf(numbers) ?? Number.NaN;
         expect(median).toBeGreaterThanOrEqual(Math.min(...numbers));

@@ -38,9 +38,9 @@ test('for every fleet of 1 to 5,000 sites: no site lost or twice, the canary by 
   }
 });
 
-test('a share is never less than its percentage, and never a whole site more', () => {
+test('a share is never less than its percentage, and never a whole site more', async () => {
   const percent = fc.integer({ min: 1, max: 10_000 }).map((n) => n / 100);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 5_000 }), percent, (total, share) => {
       const hundredths = Math.round(share * 100);
       const taken = shareOf(total, share);
@@ -62,8 +62,8 @@ const take: fc.Arbitrary<WaveTake> = fc.oneof(
   fc.constant({ rest: true } as const),
 );
 
-test('whatever the waves take, each site is in one of them or left over', () => {
-  fc.assert(
+test('whatever the waves take, each site is in one of them or left over', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 400 }), fc.array(take, { maxLength: 8 }), (size, takes) => {
       const sites = fleet(size, (i) => ['a', 'b', undefined][i % 3]);
       const division = divide(sites, plans(...takes));

@@ -303,9 +303,9 @@ const possible = (files: Files, d: Damage): boolean =>
   (files.get([...files.keys()][d.file % files.size] ?? '')?.length ?? 0) > 0;
 
 describe('of random damage', () => {
-  test('none is missed', () => {
+  test('none is missed', async () => {
     for (const files of [whole, acme])
-      fc.assert(
+      await fc.assert(
         fc.property(damage, (d) => {
           fc.pre(possible(files, d));
           const changed = damaged(files, d);
@@ -317,7 +317,7 @@ describe('of random damage', () => {
 
   test('none is judged differently by the second verifier', async () => {
     await fc.assert(
-      fc.asyncProperty(damage, fc.boolean(), async (d, one) => {
+      fc.property(damage, fc.boolean(), async (d, one) => {
         const files = one ? acme : whole;
         fc.pre(possible(files, d));
         const changed = damaged(files, d);

@@ -34,8 +34,9 @@ const ticketOf = (scenario, i) => {
   return { span: { from: 0, until: to }, targets, events: entriesOf(steps[0].record, game.log, {}) };
 };
 
-test('random tickets: true records give no finding, and each omitted breach gives one', () => {
-  const tickets = fc.sample(someScenario(24), { numRuns: sized(200, 3_000), seed: 20_261_231 }).map(ticketOf);
+test('random tickets: true records give no finding, and each omitted breach gives one', async () => {
+  const scenarios = await fc.sample(someScenario(24), { numRuns: sized(200, 3_000), seed: 20_261_231 });
+  const tickets = scenarios.map(ticketOf);
   const cwd = import.meta.dirname;
   const found = execFileSync('python3', ['-Bc', script], {
     cwd,

@@ -297,14 +297,14 @@ describe('a year', () => {
     expect(world.nextAt).toBeDefined();
   });
 
-  test('under any amendments is stable, sends nothing twice, and uses no evidence twice', () => {
+  test('under any amendments is stable, sends nothing twice, and uses no evidence twice', async () => {
     const step = fc.record({
       days: fc.integer({ min: 0, max: 70 }),
       every: fc.constantFrom('month', 'quarter', 'half-year', 'never'),
       to: fc.constantFrom('2026-05-20', '2026-12-31', '2027-12-31'),
       trained: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 10 }), (steps) => {
         const world = aYear({});
         let now = on('2026-01-01');

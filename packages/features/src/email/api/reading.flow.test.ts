@@ -162,7 +162,7 @@ test('a planted sentence reaches a ticket or triage, whatever the mail looks lik
   );
   let current = no;
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       headers,
       fc.nat(lines.length - 1),
       fc.constantFrom('', '\n'),

@@ -126,7 +126,7 @@ test('“still” does not hide an outage that the reply goes on to report', asy
 
 test.each([
   ['priority', { reason: 'a false alarm' }],
-  ['triage', { class: 'usage', levelReason: 'a false alarm' }],
+  ['triage', { class: 'data', levelReason: 'a false alarm' }],
 ])(
   'a P1 that %s lowers as a false alarm loses the impact that was read from its text',
   async (command, body) => {

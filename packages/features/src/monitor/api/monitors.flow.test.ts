@@ -161,7 +161,7 @@ test('results give the same availability in any order, in any batches and with r
   });
   const batches = fc.array(fc.integer({ min: 0, max: 7 }), { minLength: 41, maxLength: 41 });
   await fc.assert(
-    fc.asyncProperty(runs, batches, async (pieces, batchOf) => {
+    fc.property(runs, batches, async (pieces, batchOf) => {
       const text = pieces.map(([char, n]) => char.repeat(n)).join('');
       const [ordered, shuffled] = [await aSite({ web }), await aSite({ web })];
       world.clock.now = morning + text.length * minute;

@@ -22,9 +22,9 @@ const read = async (bytes, options = {}, column = 'fee') => {
   return rows;
 };
 
-test('a ledger is read to exactly its amounts, or stopped at the right cell', () =>
-  fc.assert(
-    fc.asyncProperty(randomSheets(['客户', '开始日期', '年费']), async ({ bytes, rows, doubtful }) => {
+test('a ledger is read to exactly its amounts, or stopped at the right cell', async () =>
+  await fc.assert(
+    fc.property(randomSheets(['客户', '开始日期', '年费']), async ({ bytes, rows, doubtful }) => {
       if (doubtful) await expect(read(bytes)).rejects.toThrow(doubtful);
       else expect(await read(bytes)).toEqual(rows);
     }),

@@ -115,8 +115,8 @@ const play = (first, steps) => {
   return { entries, confirmed, owed: sum([...fees, ...model.others.values()]) };
 };
 
-test('confirmed statements never move, each opens the next, and the last closes as the model does', () => {
-  fc.assert(
+test('confirmed statements never move, each opens the next, and the last closes as the model does', async () => {
+  await fc.assert(
     fc.property(terms, fc.array(step, { minLength: 15, maxLength: 30 }), (first, steps) => {
       const { entries, confirmed, owed } = play(first, steps);
       for (const one of confirmed) expect(balancesOf(entries, one, confirmed)).toEqual(one.signed);

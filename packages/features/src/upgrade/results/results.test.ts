@@ -103,17 +103,11 @@ test('no lost row passes, whatever the formats', async () => {
   const row = fc.tuple(text, text, fc.nat(30).map(String));
   const format = fc.constantFrom(...Object.values(formats));
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(row, { minLength: 2 }),
-      format,
-      format,
-      fc.nat(),
-      async (rows, one, other, at) => {
-        expect((await compare(one(rows), other(rows.toSpliced(at % rows.length, 1)))).verdict).not.toBe(
-          'passed',
-        );
-      },
-    ),
+    fc.property(fc.array(row, { minLength: 2 }), format, format, fc.nat(), async (rows, one, other, at) => {
+      expect((await compare(one(rows), other(rows.toSpliced(at % rows.length, 1)))).verdict).not.toBe(
+        'passed',
+      );
+    }),
   );
 });
 

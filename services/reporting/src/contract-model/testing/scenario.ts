@@ -1,4 +1,5 @@
 /** Generates contracts and their events from the calendar, and favours the days on which periods change. */
+import { sample } from '@perennial/testkit/sample';
 import * as fc from 'fast-check';
 import { contractAt, dateOf, midnightOf, modelOf, shift } from './model.ts';
 
@@ -14,7 +15,7 @@ const zones = [
 
 export const scenarioOf = (index) => {
   const seed = (fc.readConfigureGlobal().seed ?? 0) + index;
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 1_000 });
+  const numbers = sample(fc.nat(), 1_000, seed);
   const below = (bound) => numbers.pop() % bound;
   const pick = (values) => values[below(values.length)];
   const timeZone = zones[index % zones.length];

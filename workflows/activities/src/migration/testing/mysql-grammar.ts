@@ -1,4 +1,5 @@
 /** Seeded tables and sequences. Source: MySQL and MariaDB reference manuals, "CREATE TABLE" and "CREATE SEQUENCE". */
+import { sample } from '@perennial/testkit/sample';
 import * as fc from 'fast-check';
 import { type MysqlType, mysqlTypes } from './mysql-types.ts';
 
@@ -54,7 +55,7 @@ export type RandomTable = {
 };
 
 export const randomMysql = (isMariadb: boolean, seed: number, count: number) => {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 300 * count });
+  const numbers = sample(fc.nat(), 300 * count, seed);
   const pick = <T>(list: readonly T[]): T => {
     const one = list[(numbers.pop() ?? Number.NaN) % list.length];
     if (one === undefined) throw new RangeError('nothing to pick from');

@@ -2,6 +2,7 @@
  * Seeded schemas from the synopses of PostgreSQL's CREATE TABLE and CREATE SEQUENCE. Every schema has every production
  * once; the seed chooses their options and how they are combined. `@` stands for a table's name, `#` for a column's.
  */
+import { sample } from '@perennial/testkit/sample';
 import * as fc from 'fast-check';
 
 const base = 'id int NOT NULL, n int NOT NULL';
@@ -61,7 +62,7 @@ const columnForms = [
 ];
 
 export const postgresGrammar = (seed: number) => {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 1_000 });
+  const numbers = sample(fc.nat(), 1_000, seed);
   const below = (limit: number): number => (numbers.pop() ?? 0) % limit;
   const oneOf = (...choices: string[]): string => choices[below(choices.length)] ?? '';
   const options = (): string =>

@@ -1,4 +1,5 @@
 /** A seeded schema with cascades, triggers, sequences and odd keys, and the statements of an application that uses it. */
+import { sample } from '@perennial/testkit/sample';
 import * as fc from 'fast-check';
 
 type Engine = 'postgres' | 'mysql';
@@ -42,7 +43,7 @@ export type Table = {
 
 /** Returns numbers from 0 to `below` - 1. */
 export const seeded = (seed: number): ((below: number) => number) => {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 20_000 });
+  const numbers = sample(fc.nat(), 20_000, seed);
   let at = 0;
   return (below) => (numbers[at++ % numbers.length] ?? 0) % below;
 };

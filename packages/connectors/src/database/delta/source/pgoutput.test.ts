@@ -100,8 +100,8 @@ test('a message cut anywhere is refused, never read as a shorter row', () => {
     expect(() => parseMessage(whole.subarray(0, end)), `cut at ${end}`).toThrow(RangeError);
 });
 
-test('places in the log are printed and read alike', () => {
-  fc.assert(
+test('places in the log are printed and read alike', async () => {
+  await fc.assert(
     fc.property(fc.bigInt(0n, 0xffff_ffff_ffff_ffffn), (lsn) => {
       expect(parseLsn(printLsn(lsn))).toBe(lsn);
     }),

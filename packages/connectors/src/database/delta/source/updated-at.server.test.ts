@@ -115,8 +115,8 @@ test('each look goes back by the overlap and no further', async () => {
   await source.end();
 });
 
-test('an instant goes back by any span and keeps its zone', () => {
-  fc.assert(
+test('an instant goes back by any span and keeps its zone', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 4e12 }), fc.integer({ min: 0, max: 1e9 }), (at, span) => {
       const text = new Date(at).toISOString().replace('T', ' ').replace('Z', '+00');
       expect(Date.parse(earlier(text, span).replace(' ', 'T').replace('+00', 'Z'))).toBe(at - span);

@@ -81,7 +81,7 @@ export const changeContract = (name: string, make: () => ChangeFixture): void =>
     const rows = Array.from({ length: 350 }, (_, i) => `(${i}, 'x', NULL)`);
     await fixture.run(`INSERT INTO ${table} (item, lot, note) VALUES ${rows.join(', ')}`);
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 1, max: 400 }), async (limit) => {
+      fc.property(fc.integer({ min: 1, max: 400 }), async (limit) => {
         await fixture.run(`UPDATE ${table} SET note = '${limit}'`);
         expect(keysOf(await follow(source, limit)).length).toBe(350);
       }),

@@ -48,7 +48,7 @@ test('any rows survive writing and reading, cut into pieces anywhere', async () 
     .integer({ min: 1, max: 4 })
     .chain((n) => fc.array(fc.array(field, { minLength: n, maxLength: n })));
   await fc.assert(
-    fc.asyncProperty(table, fc.integer({ min: 1, max: 50 }), async (rows, size) => {
+    fc.property(table, fc.integer({ min: 1, max: 50 }), async (rows, size) => {
       const bytes = Buffer.from(rows.map(encodeLine).join(''));
       expect((await read(bytes, 'utf-8', size)).map((r) => r.row)).toEqual(rows);
     }),
@@ -99,23 +99,19 @@ test('messages other than rows reach the parser whole and in their order, wherev
     .map(([code, content]) => message(code, Buffer.from(content)));
   const row = fc.string().map((text) => message('d', Buffer.from(encodeLine([text]))));
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(fc.oneof(other, row)),
-      fc.integer({ min: 1, max: 30 }),
-      async (messages, size) => {
-        const others: Buffer[] = [];
-        const rows: Buffer[] = [];
-        for await (const { bytes } of blocksOf(Buffer.concat(messages), size, others)) rows.push(bytes);
-        const [theirs, ours] = [messages.filter((m) => m[0] !== 0x64), messages.filter((m) => m[0] === 0x64)];
-        expect(Buffer.concat(others)).toEqual(Buffer.concat(theirs));
-        expect(Buffer.concat(rows)).toEqual(Buffer.concat(ours.map((m) => m.subarray(5))));
-      },
-    ),
+    fc.property(fc.array(fc.oneof(other, row)), fc.integer({ min: 1, max: 30 }), async (messages, size) => {
+      const others: Buffer[] = [];
+      const rows: Buffer[] = [];
+      for await (const { bytes } of blocksOf(Buffer.concat(messages), size, others)) rows.push(bytes);
+      const [theirs, ours] = [messages.filter((m) => m[0] !== 0x64), messages.filter((m) => m[0] === 0x64)];
+      expect(Buffer.concat(others)).toEqual(Buffer.concat(theirs));
+      expect(Buffer.concat(rows)).toEqual(Buffer.concat(ours.map((m) => m.subarray(5))));
+    }),
     { seed: 12 },
   );
 });
 
-test('fields written as bytes are the line that is written as a text', () => {
+test('fields written as bytes are the line that is written as a text', async () => {
   const field = fc.option(
     fc.string({
       unit: fc.oneof(
@@ -124,7 +120,7 @@ test('fields written as bytes are the line that is written as a text', () => {
       ),
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.array(field, { minLength: 1 })), (rows) => {
       const written: Buffer[] = [];
       const writer = new LineWriter(({ bytes }) => void written.push(Buffer.from(bytes)));

@@ -80,8 +80,8 @@ export const judgeAssertion = async (
       expectedOrigin: [...party.origins],
       expectedRPID: party.id,
       requireUserVerification: true,
-      // Below every counter: a forged one must not look like a copied passkey.
-      credential: { id: passkey.id, publicKey: new Uint8Array(bytesOf(passkey.publicKey)), counter: -1 },
+      // With 0 the library accepts every counter: a forged one must not look like a copied passkey.
+      credential: { id: passkey.id, publicKey: new Uint8Array(bytesOf(passkey.publicKey)), counter: 0 },
     });
     if (!verified) return { fault: 'wrong-signature' };
     const { publicKey } = passkey;
