@@ -29,7 +29,7 @@ export const shorten = async (
 ): Promise<readonly Step[]> => {
   let kept = steps;
   for (let size = Math.ceil(kept.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
-    for (let start = 0; start < kept.length && size < kept.length; ) {
+    for (let start = 0; start < kept.length && size < kept.length;) {
       const shorter = kept.toSpliced(start, size);
       if (await fails(shorter)) {
         kept = shorter;

@@ -8,12 +8,7 @@ import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 
 export type CutoverNews =
-  | 'cutover-called'
-  | 'cut-over'
-  | 'backed-out'
-  | 'rollback-called'
-  | 'rollback-called-off'
-  | 'rolled-back';
+  'cutover-called' | 'cut-over' | 'backed-out' | 'rollback-called' | 'rollback-called-off' | 'rolled-back';
 
 type Reader = { locale: Locale; timeZone: string; site: string };
 

@@ -29,7 +29,7 @@ const hasFailedTask = async (
   { workflowService, options: { namespace } }: Client,
   execution: Execution,
 ): Promise<boolean> => {
-  for (let nextPageToken: Uint8Array | undefined; nextPageToken?.length !== 0; ) {
+  for (let nextPageToken: Uint8Array | undefined; nextPageToken?.length !== 0;) {
     const page = await workflowService.getWorkflowExecutionHistoryReverse({
       namespace,
       execution,

@@ -26,7 +26,7 @@ const lagsOf = async (
   done: () => boolean,
 ): Promise<number[]> => {
   const lags: number[] = [];
-  for (let quietSince = Date.now(); ; ) {
+  for (let quietSince = Date.now(); ;) {
     const size = await sizeOf(store, tenant);
     const now = Date.now();
     for (let next = written[0]; next && next.events + ofTheLog <= size; next = written[0]) {

@@ -124,7 +124,7 @@ export const post = <Result = Json>(
 export const listAll = async <Item>(world: World, person: Person, path: string): Promise<Item[]> => {
   const first = `${path}${path.includes('?') ? '&' : '?'}limit=200`;
   const items: Item[] = [];
-  for (let next: string | undefined = first; next; ) {
+  for (let next: string | undefined = first; next;) {
     const page: { items: Item[]; nextCursor?: string } = await call(world, person, next);
     items.push(...page.items);
     next = page.nextCursor && `${first}&cursor=${encodeURIComponent(page.nextCursor)}`;

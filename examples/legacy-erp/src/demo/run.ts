@@ -95,7 +95,7 @@ const signed = async (people: People, work: () => Promise<unknown>): Promise<str
 const waiveAll = async (people: People, no: string, { say }: Story): Promise<void> => {
   const { call } = people.lead;
   const rows: HeldRow[] = [];
-  for (let cursor = ''; ; ) {
+  for (let cursor = ''; ;) {
     const page = await call('GET', `/v1/migrations/${no}/quarantine?state=open&limit=200${cursor}`, held);
     rows.push(...page.items.map(({ table, chunk, ordinal }) => ({ table, chunk, ordinal })));
     if (page.nextCursor === undefined) break;

@@ -120,7 +120,7 @@ export const allPages = async <Item>(
   first?: string,
 ): Promise<Item[]> => {
   const items: Item[] = [];
-  for (let cursor = first; ; ) {
+  for (let cursor = first; ;) {
     const { body } = await page(cursor);
     items.push(...body.items);
     if (!body.nextCursor) return items;

@@ -38,8 +38,7 @@ export const reportSentText = ({ report, titles, customer, ...letter }: Sent, lo
 };
 
 export type NotSent =
-  | { kind: 'returned'; by?: string | undefined; reason?: string | undefined }
-  | { kind: 'nobody-to-write-to' };
+  { kind: 'returned'; by?: string | undefined; reason?: string | undefined } | { kind: 'nobody-to-write-to' };
 
 export const reportReturnedText = (facts: Facts, why: NotSent, locale: Locale): NoticeText => {
   const [t, params] = [mailMessages(locale), paramsOf(facts, locale)];

@@ -23,7 +23,7 @@ const stretchAt = (known: Stretch[], tz: string, at: number): Stretch => {
 const readStretches = (known: Stretch[], tz: string, year: number): Stretch[] => {
   const end = Date.UTC(year + 1, 0, 1) + margin;
   const out: Stretch[] = [];
-  for (let at = Date.UTC(year, 0, 1) - margin; at < end; ) {
+  for (let at = Date.UTC(year, 0, 1) - margin; at < end;) {
     const { to, offset } = stretchAt(known, tz, at);
     out.push({ from: at, to: Math.min(to, end), offset });
     at = to;

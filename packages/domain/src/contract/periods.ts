@@ -70,7 +70,7 @@ export const splitRange = (
 ): DateRange[] => {
   const parts: DateRange[] = [];
   // A term may end on 9999-12-31, after which dates no longer sort as text.
-  for (let from = range.from; from <= range.to && from < '9998'; ) {
+  for (let from = range.from; from <= range.to && from < '9998';) {
     const to = earlier(wholePeriodOn(terms, months, from).to, range.to);
     parts.push({ from, to });
     from = addDays(to, 1);

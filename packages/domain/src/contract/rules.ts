@@ -17,8 +17,7 @@ import type { FaultClass, Impact, Level, TicketType, Urgency } from '../ticket/r
 
 /** Hours as a contract names them: the version of a calendar is pinned when the contract is applied. */
 export type HoursRef =
-  | Exclude<Hours, { kind: 'calendar' }>
-  | { kind: 'calendar'; id: string; version?: number };
+  Exclude<Hours, { kind: 'calendar' }> | { kind: 'calendar'; id: string; version?: number };
 
 export type ClockPolicyOf<H> = Omit<ClockPolicy, 'hours'> & { hours: H };
 

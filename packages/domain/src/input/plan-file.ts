@@ -11,8 +11,7 @@ export type ReadPlan<P> = { plan: P } | { faults: FieldFault[] };
 
 /** `value`: what the text says, where it could be read at all. */
 export type ParsedPlan<P> =
-  | { plan: P; lineOf: LineOf }
-  | { faults: FieldFault[]; value?: unknown; lineOf?: LineOf };
+  { plan: P; lineOf: LineOf } | { faults: FieldFault[]; value?: unknown; lineOf?: LineOf };
 
 /** YAML that looks like JSON is JSON but for tabs, which only JSON allows. */
 const looksLikeJson = (text: string): boolean => /^\s*\{\s*["}]/.test(text);

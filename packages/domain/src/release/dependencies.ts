@@ -17,7 +17,7 @@ const choicesOf = (release: Node, all: readonly Node[]): Node[][] =>
 export const dependencyCycle = (release: Node, others: readonly Node[]): string[] | undefined => {
   const all = [release, ...others.filter((one) => releaseId(one) !== releaseId(release))];
   const ready = new Set<Node>();
-  for (let found = -1; found < ready.size; ) {
+  for (let found = -1; found < ready.size;) {
     found = ready.size;
     for (const one of all)
       if (choicesOf(one, all).every((choices) => choices.some((choice) => ready.has(choice)))) ready.add(one);

@@ -23,9 +23,7 @@ const stepOf = <N extends string, B extends z.ZodType>(command: N, body: B) =>
 
 type CommandStep = { command: PostedCommand; body: PostedBody<PostedCommand> };
 export type ActionStep =
-  | { command: 'reply'; body: ReplyBody }
-  | { command: 'fix'; body: FixBody }
-  | CommandStep;
+  { command: 'reply'; body: ReplyBody } | { command: 'fix'; body: FixBody } | CommandStep;
 
 const step: z.ZodType<ActionStep> = z.discriminatedUnion('command', [
   stepOf('reply', replyBody),

@@ -19,15 +19,7 @@ type Id =
   | 'step'
   | 'ticket';
 type AddedByIntake =
-  | 'by'
-  | 'byRequester'
-  | 'inbound'
-  | 'move'
-  | 'outage'
-  | 'place'
-  | 'refiledAs'
-  | 'source'
-  | 'validated';
+  'by' | 'byRequester' | 'inbound' | 'move' | 'outage' | 'place' | 'refiledAs' | 'source' | 'validated';
 type NotText = Id | AddedByIntake | 'add' | 'attachments' | 'mentions' | 'remove';
 
 /** The names of the free-text fields, at any depth. A map of texts counts as one field. */

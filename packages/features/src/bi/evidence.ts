@@ -6,7 +6,7 @@ import { inBoth } from './messages.ts';
 /** Measured reports that the vendor has sent to the customer. Each dashboard gives its first of each month. */
 export const reportEvidence: EvidenceSource = async ({ store, scope, from, to }) => {
   const pieces = new Map<string, Evidence>();
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const page = await store.dashboardReports.list(scope, {
       sharing: 'everyone',
       side: 'vendor',

@@ -26,7 +26,7 @@ const listSubjects = async ({ store, client }: Reconciling, only?: string): Prom
   const types = watchedKinds.filter((kind) => kind !== 'quarterly-report').map((type) => `'${type}'`);
   const listing = { namespace: client.options.namespace, query: `WorkflowType IN (${types.join(', ')})` };
   // Not `client.workflow.list`, which decrypts every memo and fails as a whole on one missing key.
-  for (let nextPageToken: Uint8Array | undefined; nextPageToken?.length !== 0; ) {
+  for (let nextPageToken: Uint8Array | undefined; nextPageToken?.length !== 0;) {
     const page = await client.workflowService.listWorkflowExecutions({ ...listing, nextPageToken });
     for (const { execution, closeTime } of page.executions)
       add(execution?.workflowId ?? '', Boolean(closeTime));

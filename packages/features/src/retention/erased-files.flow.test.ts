@@ -52,7 +52,7 @@ const erase = async (person: string) => {
   await refusedOnHold(() => store.erasures.confirm(scopeOf('sec'), person));
   await store.erasures.confirm(scopeOf('sec'), person);
   do {
-    for (let job = await leaseErasure(store, world.clock.now, 30_000); job; )
+    for (let job = await leaseErasure(store, world.clock.now, 30_000); job;)
       job = await store.erasures.page(job, 30_000);
     if ((await store.erasures.get(scope, person)).review.open > 0)
       await refusedOnHold(() => tick(store, scopeOf('adm'), person));

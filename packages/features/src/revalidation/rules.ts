@@ -20,14 +20,7 @@ export type TestVerdict = (typeof testVerdicts)[number];
 
 /** Why a requirement is tested. `unknown`: nothing shows that the release leaves it alone. */
 export type ImpactReason =
-  | 'risk'
-  | 'module'
-  | 'table'
-  | 'interface'
-  | 'customization'
-  | 'regulation'
-  | 'own'
-  | 'unknown';
+  'risk' | 'module' | 'table' | 'interface' | 'customization' | 'regulation' | 'own' | 'unknown';
 
 /** What the records show of a deviation since it occurred. */
 export const deviationStates = [

@@ -32,7 +32,7 @@ export const busyWorkflows = async ({
   };
   const busy: string[] = [];
   const query = "ExecutionStatus = 'Running'";
-  for (let nextPageToken: Uint8Array | undefined; nextPageToken?.length !== 0; ) {
+  for (let nextPageToken: Uint8Array | undefined; nextPageToken?.length !== 0;) {
     const page = await workflowService.listWorkflowExecutions({ namespace, query, nextPageToken });
     for (const { type, execution } of page.executions) {
       const workflowId = execution?.workflowId ?? '';

@@ -43,7 +43,7 @@ export const storageEntry = (scope: Scope, row: Row, to: StorageKind | null, at:
 
 /** A move that was killed leaves its rows locked until a service or MongoDB aborts its transaction. */
 const whenUnlocked = async <T>(work: () => Promise<T>): Promise<T> => {
-  for (const deadline = Date.now() + 120_000; ; ) {
+  for (const deadline = Date.now() + 120_000; ;) {
     try {
       return await work();
     } catch (error) {

@@ -62,7 +62,7 @@ const erase = async () => {
   await store.erasures.ask(scope, person, 'asked for it');
   await store.erasures.confirm(scopeOf('sec'), person);
   do {
-    for (let job = await leaseErasure(store, Date.now(), 30_000); job; )
+    for (let job = await leaseErasure(store, Date.now(), 30_000); job;)
       job = await store.erasures.page(job, 30_000);
   } while (await tick(store, scope, person));
 };

@@ -39,7 +39,7 @@ const locationOf = ({ endpoint, bucket, prefix }: BucketSettings): string =>
 
 /** One query for each page, because a cursor would time out while large files are copied. */
 async function* allPages(rows: Collections): AsyncGenerator<Row[]> {
-  for (let after: string | undefined = ''; after !== undefined; ) {
+  for (let after: string | undefined = ''; after !== undefined;) {
     const page: Row[] = await rows.attachments
       .find({ _id: { $gt: after } })
       .sort({ _id: 1 })

@@ -35,7 +35,7 @@ const stored = async (whose = tenant) =>
 /** Reads all pages, calling `meanwhile` between them. */
 const walk = async (limit: number, meanwhile: () => Promise<unknown> = async () => undefined) => {
   const pages: ValuePage[] = [];
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const page = await values.page(scope, { ...(after === undefined ? {} : { after }), limit });
     pages.push(page);
     after = page.next;

@@ -33,7 +33,7 @@ export const forEachBatch = async (
   use: (batch: RawBatch) => Promise<void>,
 ): Promise<void> => {
   await using cursor = db.runCursorCommand({ ...find, batchSize: firstBatchSize });
-  for (let more = await cursor.hasNext(); more; ) {
+  for (let more = await cursor.hasNext(); more;) {
     const { documents } = cursor as unknown as Buffered;
     const array = documents.batch.toBytes();
     cursor.setBatchSize(Math.ceil((cursor.bufferedCount() * batchBytes) / array.length));

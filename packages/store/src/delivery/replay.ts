@@ -63,7 +63,7 @@ export const replays = ({
       };
       let count = 0;
       // Paged by id, so that a delivery that is parked again meanwhile is not replayed twice.
-      for (let after = ''; ; ) {
+      for (let after = ''; ;) {
         const done = await requeue(scope, { ...filter, _id: { $gt: after } }, reason);
         const last = done.at(-1);
         if (!last) return count;

@@ -5,7 +5,7 @@ import type { DigestRepository } from './port.ts';
 export const digestRepository = ({ rows }: StoreContext): DigestRepository => ({
   async tenants() {
     const found: string[] = [];
-    for (let last = ''; ; ) {
+    for (let last = ''; ;) {
       const [next] = await rows.registers
         .find({ tenant: { $gt: last } })
         .sort({ tenant: 1, register: 1, id: 1 })

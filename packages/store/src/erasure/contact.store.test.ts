@@ -68,7 +68,7 @@ const openWorld = async () => {
   ]);
   await archive(3, { name: '孙倩' }, `赵磊的电话是 ${caller.phone}`, []);
   const sweep = async (person: string) => {
-    for (let job = await store.erasures.pending(tenant, person); job; )
+    for (let job = await store.erasures.pending(tenant, person); job;)
       job = await store.erasures.page(job, 30_000);
   };
   const erase = async (id: string) => {

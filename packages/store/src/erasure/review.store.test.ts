@@ -84,7 +84,7 @@ const openWorld = async () => {
     visibility: 'public',
   });
   const sweep = async () => {
-    for (let job = await store.erasures.pending(tenant, 'gf'); job; )
+    for (let job = await store.erasures.pending(tenant, 'gf'); job;)
       job = await store.erasures.page(job, 30_000);
     return store.erasures.get(adm, 'gf');
   };

@@ -26,11 +26,7 @@ export type Login = {
 };
 
 export type SecretChange =
-  | 'passwordChosen'
-  | 'passwordChanged'
-  | 'totpEnrolled'
-  | 'totpForgotten'
-  | 'passwordRevoked';
+  'passwordChosen' | 'passwordChanged' | 'totpEnrolled' | 'totpForgotten' | 'passwordRevoked';
 
 export type SignInFailure = 'wrong-password' | 'wrong-totp' | 'replayed-totp' | PasskeyFault;
 

@@ -57,7 +57,7 @@ test('pages have every record once, in order, even where the sort values are equ
   for (const [i, day] of days.entries())
     await improvements.create(scope, draft(`#${i}`, { dueOn: `2026-03-${day}` }));
   const pages = [];
-  for (let cursor: string | undefined; pages.length === 0 || cursor; ) {
+  for (let cursor: string | undefined; pages.length === 0 || cursor;) {
     const page = await improvements.list(scope, { limit: 2, cursor });
     pages.push(page.items.map(({ what }) => what));
     cursor = page.nextCursor;

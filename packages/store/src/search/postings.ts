@@ -125,7 +125,7 @@ export const forEachList = (
   bucket: Buffer,
   visit: (hash: number, from: number, to: number) => void,
 ): void => {
-  for (let at = 0; at < bucket.length; ) {
+  for (let at = 0; at < bucket.length;) {
     const to = at + headerBytes + bucket.readUInt32LE(at + 4);
     visit(bucket.readInt32LE(at), at + headerBytes, to);
     at = to;
@@ -157,7 +157,7 @@ export const forEachMergedList = <Input extends { lists: Buffer }>(
 /** Writes the postings between two offsets to `into`, which needs room for `(to - from) / 2`, and returns their count. */
 export const decodeList = (bucket: Buffer, from: number, to: number, into: Int32Array): number => {
   let count = 0;
-  for (let at = from, document = 0; at < to; ) {
+  for (let at = from, document = 0; at < to;) {
     let byte = bucket[at++] ?? 0;
     document += byte & 127;
     for (let shift = 7; byte > 127; shift += 7) {

@@ -27,7 +27,7 @@ type Options = { publicOnly: boolean; isQuestion: boolean; limit: number; minCov
 /** Keeps the first `count` postings of `list` that `other` has too, with the lower frequency. Returns their number. */
 const intersect = (list: Int32Array, count: number, other: Int32Array, otherCount: number): number => {
   let kept = 0;
-  for (let i = 0, j = 0; i < count && j < otherCount; ) {
+  for (let i = 0, j = 0; i < count && j < otherCount;) {
     const mine = list[i] ?? 0;
     const theirs = other[j] ?? 0;
     if (mine >> 8 === theirs >> 8) list[kept++] = Math.min(mine, theirs);

@@ -33,7 +33,7 @@ export const withDuplicates = async (
   numbers: readonly string[],
 ): Promise<Set<string>> => {
   const all = new Set<string>();
-  for (let added = numbers; added.length > 0; ) {
+  for (let added = numbers; added.length > 0;) {
     for (const no of added) all.add(no);
     const merged = await valuesOf(rows, 'record.mergedFrom', numbered(tenant, added));
     added = merged.filter((no) => !all.has(no));

@@ -27,7 +27,7 @@ export const csvSplitter = (
 
   const scan = (text: string, from: number, isLast: boolean): Scanned => {
     const cells: string[] = [];
-    for (let at = from; ; ) {
+    for (let at = from; ;) {
       const inside = endAt(opening, text, at);
       let close = inside < 0 ? -1 : text.indexOf('"', inside);
       while (close >= 0 && text[close + 1] === '"') close = text.indexOf('"', close + 2);

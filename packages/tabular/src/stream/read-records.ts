@@ -20,7 +20,7 @@ export type RecordBlock = {
 };
 
 const fill = async (handle: FileHandle, into: Buffer, position: number): Promise<void> => {
-  for (let at = 0; at < into.length; ) {
+  for (let at = 0; at < into.length;) {
     const { bytesRead } = await handle.read(into, at, into.length - at, position + at);
     if (bytesRead === 0)
       throw new Error(`the file is shorter than it was: it should reach byte ${position + into.length}`);
@@ -53,7 +53,7 @@ const add = (
 
 /** Each line of a record whose quotes do not pair is quarantined separately, so that each can be corrected. */
 const addLines = (block: RecordBlock, scanner: RecordScanner, start: number, end: number): void => {
-  for (let at = start; at < end; ) {
+  for (let at = start; at < end;) {
     const line = scanner.lineEnd(block.bytes, at, end);
     const next = line === more ? end : line;
     if (next < end) block.inner.add(block.starts.length);

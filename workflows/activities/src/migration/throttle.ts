@@ -110,7 +110,7 @@ export const paceOfLane = (
   let rate: number | undefined;
   return {
     next: async () => {
-      for (const until = Date.now() + maxWaitMs; ; ) {
+      for (const until = Date.now() + maxWaitMs; ;) {
         const { restMs, ...byHand } = await paceOf(run.target, run.run);
         rate = rateFor(throttle, byHand, new Date(), source.timeZone);
         const strain = await overloadReason(run);

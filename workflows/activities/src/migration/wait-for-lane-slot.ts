@@ -17,7 +17,7 @@ export const waitForLaneSlot = async (
   { signal, waits }: Pick<Heartbeat, 'signal' | 'waits'>,
   isWorthIt: () => Promise<boolean>,
 ): Promise<number | undefined> => {
-  for (let said = false; ; ) {
+  for (let said = false; ;) {
     const seats = laneSlotsFor(plan.throttle, await paceOf(target, run));
     const seat = await acquireLaneSlot(target, run, seats);
     if (seat !== undefined && said) waits();

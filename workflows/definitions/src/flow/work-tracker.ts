@@ -6,8 +6,7 @@ import { failureOf } from './reason.ts';
 import { awaitRestoreConfirmation, heldRunOf } from './restore-hold.ts';
 
 export type Answered<A> =
-  | { type: 'answered'; key: string; answer: A }
-  | ({ type: 'failed'; key: string } & Coded<'reason'>);
+  { type: 'answered'; key: string; answer: A } | ({ type: 'failed'; key: string } & Coded<'reason'>);
 
 export const workTracker = <W extends { key: string }, A>(
   run: (work: W) => Promise<A>,

@@ -139,7 +139,7 @@ const runState = (draft: Draft): MigrationRecord['state'] => {
 /** Applies all automatic transitions after an event. */
 export const advance = (draft: Draft): void => {
   const { record } = draft.state;
-  for (let mayAdvance = record.outcome === undefined && record.phases.length > 0; mayAdvance; ) {
+  for (let mayAdvance = record.outcome === undefined && record.phases.length > 0; mayAdvance;) {
     mayAdvance = false;
     beginFreeze(draft);
     if (endBackOut(draft) && !record.abort) {

@@ -84,7 +84,7 @@ export const playYears = async ({
     });
     await handle.result();
     const lengths: number[] = [];
-    for (let runId: string | null | undefined = handle.firstExecutionRunId; runId; ) {
+    for (let runId: string | null | undefined = handle.firstExecutionRunId; runId;) {
       const history: History = await workflow.getHandle(workflowId, runId).fetchHistory();
       const events = history.events ?? [];
       lengths.push(events.length);

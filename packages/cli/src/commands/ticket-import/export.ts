@@ -33,7 +33,7 @@ const writeAll = async (
   onPage?: (count: number) => void,
 ): Promise<number> => {
   let count = 0;
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const { body } = await cli.intake.get('/v1/ticket-export', { query: { limit: 500, cursor } });
     for (const ticket of body.items) {
       const files = [ticket, ...(ticket.messages ?? [])].flatMap(({ attachments = [] }) => attachments);

@@ -12,7 +12,7 @@ const row = '0107 ffffffff';
 const readInChunks = async (path, size = 100) => {
   const source = await bacpacSource(path);
   const [end, rows] = [await source.upperBound(spec), []];
-  for (let after = ['0']; end && after !== end; ) {
+  for (let after = ['0']; end && after !== end;) {
     const upTo = (await source.cut(spec, after, end, size)) ?? end;
     for await (const batch of source.read(spec, { after, upTo }, new AbortController().signal))
       batch.each((one) => rows.push(one));

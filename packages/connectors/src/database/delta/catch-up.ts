@@ -38,7 +38,7 @@ const step = async (deltaFor: DeltaFor, job: CatchUp): Promise<number> => {
 
 /** Each write or delete may unblock another row. Rows that remain need manual review. */
 export const settleWaiting = async (deltaFor: DeltaFor, job: ApplyDelta): Promise<void> => {
-  for (let more = true; more; ) {
+  for (let more = true; more;) {
     const results = await retryQuarantined(await deltaFor([]), job);
     more = results.some(({ written, removed }) => written + removed > 0);
   }

@@ -132,7 +132,7 @@ export const compareKeys = async (
       await applyDelta(delta, job, late.slice(at, at + batchSize));
     await delta.target.query(`DROP TABLE ${stage}`);
   }
-  for (let more = found > 0; more; ) {
+  for (let more = found > 0; more;) {
     const results = await retryQuarantined(delta, job);
     more = results.some(({ written, removed }) => written + removed > 0);
   }

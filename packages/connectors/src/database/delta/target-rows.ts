@@ -182,7 +182,7 @@ export const unreferenced = async (
       `NOT EXISTS (SELECT FROM ${qualified(spec.schema, r.table)} r WHERE ${r.columns.map((c, i) => `r.${ident(c)} = t.${ident(r.to[i] ?? '')}`).join(' AND ')}${isOwn(r) ? ` AND NOT ${goesToo}` : ''})`,
   );
   const sql = `SELECT ${spec.key.map((c) => `t.${ident(c)}`).join(', ')} FROM ${qualified(spec.schema, spec.table)} t JOIN ${from} ON ${[on, ...free].join(' AND ')}`;
-  for (let going = keys; ; ) {
+  for (let going = keys; ;) {
     const rows = await textRows(client, sql, arrays(spec.key, going));
     const left = rows.map((row) => row.map((value) => value ?? ''));
     // A row that must stay also retains the rows it references.

@@ -49,7 +49,7 @@ export const readIdMap = async (
   );
   if (started === undefined) return undefined;
   const ids = new Map<string, string>();
-  for (let after: string[] = []; ; ) {
+  for (let after: string[] = []; ;) {
     const rows = await textRows(
       client,
       'SELECT to_json(old_key), new_id FROM perennial.id_map WHERE run = $1 AND name = $2 AND old_key > $3 ORDER BY old_key LIMIT $4',

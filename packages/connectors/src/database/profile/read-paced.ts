@@ -19,7 +19,7 @@ export async function* readPaced(
   const bound = await source.upperBound(spec);
   if (bound === undefined) return;
   let last = { read: 0, tookMs: 0, largest: 0 };
-  for (let after: readonly string[] | undefined; ; ) {
+  for (let after: readonly string[] | undefined; ;) {
     const aim = await pace.next();
     const began = performance.now();
     const end = await source.cut(spec, after, bound, rowsOfNext(last, aim));

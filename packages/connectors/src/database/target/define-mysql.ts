@@ -42,7 +42,7 @@ const keyUsage = (tables: readonly MysqlTable[]): Record<'keys' | 'counters', Se
         .map((column) => columnId(name, column.name)),
     ),
   );
-  for (let size = -1; size !== counters.size; ) {
+  for (let size = -1; size !== counters.size;) {
     size = counters.size;
     for (const pair of pairs)
       if (pair.some((id) => counters.has(id))) for (const id of pair) counters.add(id);

@@ -130,7 +130,7 @@ test('an invariant whose database goes away is no verdict: it is asked again', a
   const title = { zh: '任意', en: 'any' };
   const asked = verifyInvariant({ id: 'any', title, target: 'SELECT pg_sleep(50)' }, ask, ask);
   const away = expect(asked).rejects.toSatisfy(isUnavailable);
-  for (let ended = 0; ended === 0; )
+  for (let ended = 0; ended === 0;)
     ended = (
       await textRows(
         world.target,

@@ -137,7 +137,7 @@ const stepsOf = (
     const to = solvedAt - hourMs;
     steps.push([to, { name: 'log-work', body: { from: to - of.work * hourMs, to } }]);
   }
-  for (let at = answeredAt; updateEveryMs !== undefined; ) {
+  for (let at = answeredAt; updateEveryMs !== undefined;) {
     at += updateEveryMs - 5 * minuteMs;
     if (at >= solvedAt) break;
     steps.push([at, { name: 'updates', body: { text: '处理中，稍后继续通报', visibility: 'public' } }]);

@@ -30,7 +30,7 @@ export const valuesPath = (part: number): string => `values/${named(part)}.jsonl
 /** Parts that hold leaves of `[from, to)`, each with the part of the range that lies in it. */
 export const partsOf = ({ from, to }: Range): { part: number; from: number; to: number }[] => {
   const parts: { part: number; from: number; to: number }[] = [];
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const part = Math.floor(at / partSize);
     const end = Math.min(to, (part + 1) * partSize);
     parts.push({ part, from: at, to: end });

@@ -40,8 +40,7 @@ export type HeldRowQuery = {
 
 /** `settled`: somebody has fixed or waived it before; `unknown`: there is no such row. */
 export type HeldRowFixed =
-  | { kind: 'fixed' | 'settled' | 'unknown' }
-  | { kind: 'still-rejected'; rejections: Rejection[] };
+  { kind: 'fixed' | 'settled' | 'unknown' } | { kind: 'still-rejected'; rejections: Rejection[] };
 export type HeldRowWaived = HeldRowName & { kind: 'waived' | 'settled' | 'unknown' };
 
 /** A post-cutover write in the new system and its replication outcome. */

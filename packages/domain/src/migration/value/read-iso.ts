@@ -39,7 +39,7 @@ const readTimeAt = (text: string, at: number, end: number, moment: Moment): bool
     next += 3;
     if (text[next] === '.' && next < end) {
       const from = next + 1;
-      for (next = from; next < end && digit(text, next) >= 0; ) next += 1;
+      for (next = from; next < end && digit(text, next) >= 0;) next += 1;
       if (next === from) return false;
       moment.fraction = text.slice(from, next);
     }

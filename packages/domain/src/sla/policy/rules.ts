@@ -35,9 +35,7 @@ export type PauseReason = (typeof pauseReasons)[number];
 
 /** In `open` time the clock's own hours and pauses count; `wall` is plain time from the due instant. */
 export type StepAt =
-  | { pct: number }
-  | { beforeMs: number; time: 'open' | 'wall' }
-  | { afterMs: number; time: 'open' | 'wall' };
+  { pct: number } | { beforeMs: number; time: 'open' | 'wall' } | { afterMs: number; time: 'open' | 'wall' };
 
 export const stepAudiences = ['assignee', 'group', 'lead', 'next-manager'] as const;
 export type StepAudience =

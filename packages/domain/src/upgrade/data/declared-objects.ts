@@ -41,14 +41,7 @@ const isDeclared = (declared: MayChange, one: ObjectDifference): boolean => {
  * `unchecked`: nothing says which changes to expect.
  */
 type Judgement =
-  | 'own'
-  | 'broken'
-  | 'undeclared'
-  | 'access'
-  | 'reworded'
-  | 'unchecked'
-  | 'declared'
-  | 'implied';
+  'own' | 'broken' | 'undeclared' | 'access' | 'reworded' | 'unchecked' | 'declared' | 'implied';
 
 export const judgeObjects = (
   changes: DatabaseChanges,

@@ -74,11 +74,7 @@ export type SiteSelection = { sites?: string[]; customers?: string[]; rings?: st
 
 /** Each wave selects from the remaining sites. `percent` refers to all the plan's sites and rounds up. */
 export type WaveTake =
-  | { ring: string }
-  | { sites: string[] }
-  | { count: number }
-  | { percent: number }
-  | { rest: true };
+  { ring: string } | { sites: string[] } | { count: number } | { percent: number } | { rest: true };
 
 export type WavePlan = {
   name: string;

@@ -25,7 +25,7 @@ const events = async (query = '', caller: Parameters<World['as']>[0] = 'auditor'
 
 test('pages go through the whole log in its order, every event with the hash it was sealed with', async () => {
   const all: SealedEvent[] = [];
-  for (let cursor = ''; ; ) {
+  for (let cursor = ''; ;) {
     const page = await events(`?limit=3${cursor}`);
     all.push(...page.items);
     if (!page.nextCursor) break;

@@ -66,7 +66,7 @@ const healthCheckSlots = ({ healthCheckPlan: plan, year, contract }: PlanInput):
   const { timeZone } = contract;
   const { startsAt, endsAt } = spanOf(timeZone, year);
   const slots: Slot[] = [];
-  for (let at = nextDue(plan, Math.max(startsAt, plan.since) - 1); at < endsAt; ) {
+  for (let at = nextDue(plan, Math.max(startsAt, plan.since) - 1); at < endsAt;) {
     const [from, next] = [dateAt(timeZone, at), nextDue(plan, at)];
     const to = earlier(addDays(dateAt(timeZone, next), -1), year.to);
     slots.push({ from, to, dueOn: addDays(from, plan.graceDays), observed: true });

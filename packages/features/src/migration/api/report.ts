@@ -11,7 +11,7 @@ import { runView } from './view.ts';
 
 const timelineOf = async (store: Store, scope: Scope, stream: string): Promise<ReadEvent[]> => {
   const events: ReadEvent[] = [];
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const page = { limit: 500, ...(cursor === undefined ? {} : { cursor }) };
     const { items, nextCursor } = await store.audit.stream(scope, stream, page);
     events.push(...items);

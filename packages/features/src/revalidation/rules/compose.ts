@@ -18,13 +18,7 @@ import { specsFor } from './tests.ts';
 type Findings = Omit<Pack, 'conclusion'>;
 
 export type Obstacle =
-  | 'notInstalled'
-  | 'highFailed'
-  | 'pending'
-  | 'highMissing'
-  | 'version'
-  | 'approval'
-  | 'nonePassed';
+  'notInstalled' | 'highFailed' | 'pending' | 'highMissing' | 'version' | 'approval' | 'nonePassed';
 
 /** What keeps a pack from passing, the gravest first. */
 export const obstaclesOf = ({ installation, requirements, approval }: Findings): Obstacle[] => {

@@ -54,7 +54,7 @@ const instalmentFrom = (term: PeriodTerms, contract: Contract, from: string): In
 const instalmentsOf = (term: PeriodTerms, versions: Versions, today: string): Instalment[] => {
   const found: Instalment[] = [];
   // A share may be due before the term starts.
-  for (let from = term.from; from <= term.to && from <= later(today, term.from); ) {
+  for (let from = term.from; from <= term.to && from <= later(today, term.from);) {
     const instalment = instalmentFrom(term, termsOn(versions, from), from);
     const year = periodOn({ ...term, periods: 'contract' }, 'year', from);
     const isLast = instalment.to >= year.to;

@@ -218,7 +218,7 @@ test('an export, imported by another vendor, exports the same; its own vendor sk
   await world.as('agent', 'POST', '/v1/tickets', { body });
   const exportOf = async (caller: Caller): Promise<{ aliases: string[]; assignee?: string }[]> => {
     const items = [];
-    for (let cursor: string | undefined = ''; cursor !== undefined; ) {
+    for (let cursor: string | undefined = ''; cursor !== undefined;) {
       const page = await get(caller, `/v1/ticket-export?limit=3${cursor && `&cursor=${cursor}`}`);
       items.push(...page.items);
       cursor = page.nextCursor;

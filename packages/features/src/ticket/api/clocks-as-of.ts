@@ -38,7 +38,7 @@ const timelineOf = async (
 ): Promise<TicketEvent[]> => {
   const scope: Scope = { tenant, actor: systemActor, requestId };
   const events: TicketEvent[] = [];
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const page = await store.tickets.timeline(scope, no, { limit: 500, ...(cursor ? { cursor } : {}) });
     events.push(...page.items);
     if (!page.nextCursor) return events;

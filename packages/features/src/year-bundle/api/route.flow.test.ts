@@ -385,7 +385,7 @@ test('a contract whose counterpart was erased verifies with a note, but not one 
   });
   await store.erasures.ask(by('one'), 'ov', 'written request');
   await store.erasures.confirm(by('two'), 'ov');
-  for (let job = await store.erasures.pending('north', 'ov'); job; )
+  for (let job = await store.erasures.pending('north', 'ov'); job;)
     job = await store.erasures.page(job, 30_000);
   const dir = await exported('owen');
   expect(read(dir, 'contract/v2.json')).not.toMatch(/Ottilie|ottilie@|135/);

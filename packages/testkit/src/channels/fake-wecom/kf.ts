@@ -6,9 +6,7 @@ import { type Handler, textBody } from './app.ts';
 import { type Callback, callbackOf, corp } from './callbacks.ts';
 
 export type Said =
-  | { text: string }
-  | { file: Uint8Array; name: string; type: 'image' | 'file' }
-  | { raw: object };
+  { text: string } | { file: Uint8Array; name: string; type: 'image' | 'file' } | { raw: object };
 
 const syncBody = z.strictObject({
   open_kfid: z.string(),

@@ -8,7 +8,7 @@ import { procedureFor } from '../trpc.ts';
 /** The first instants of the months in [from, to), and `to`. */
 const monthsOf = ({ from, to }: { from: number; to: number }): number[] => {
   const bounds = [from];
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     at = periodRange(periodOf('month', at, defaultTimeZone), defaultTimeZone).to;
     bounds.push(at);
   }

@@ -14,7 +14,7 @@ const allOf = async <N extends RegisterName>(
   name: N,
 ): Promise<RegisterRow<N>[]> => {
   const rows: RegisterRow<N>[] = [];
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const page = { limit: pageSize, ...(cursor === undefined ? {} : { cursor }) };
     const { items, nextCursor } = await registers.list(scope, name, page);
     rows.push(...items);

@@ -6,7 +6,7 @@ import { openStage, type Stage } from './stage.ts';
 /** Every run of a workflow, the first one first. */
 const runsOf = async ({ client }: Stage, workflowId: string) => {
   const histories = [];
-  for (let runId: string | undefined = (await firstRunOf(client, workflowId)) ?? undefined; runId; ) {
+  for (let runId: string | undefined = (await firstRunOf(client, workflowId)) ?? undefined; runId;) {
     const history = await client.workflow.getHandle(workflowId, runId).fetchHistory();
     histories.push(history);
     const last = history.events?.at(-1);

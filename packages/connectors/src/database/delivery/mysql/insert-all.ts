@@ -15,7 +15,7 @@ async function* prepared({ session, layout }: Into, batches: AsyncIterable<Batch
     return done ? undefined : { rows, sql: insertSql(layout, rows, session.offsetMinutes) };
   };
   try {
-    for (let batch = await prepare(); batch; ) {
+    for (let batch = await prepare(); batch;) {
       const next = Promise.allSettled([prepare()]);
       yield batch;
       const [outcome] = await next;

@@ -91,7 +91,7 @@ export async function* listedRows(
   { id, rows, keys, table }: Delivery,
 ): AsyncGenerator<Listed> {
   let listed: Listed = new Map();
-  for (let first = 0; first < rows; ) {
+  for (let first = 0; first < rows;) {
     const [batch] = await query(
       `SELECT row_keys, HEX(hashes) FROM perennial_delivered_rows WHERE delivery = ${id} AND first_row = ${first}`,
     );

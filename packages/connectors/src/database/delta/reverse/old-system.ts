@@ -141,7 +141,7 @@ export const openOldSystem = async (session: WriteSession, run: string): Promise
 
   /** Retries rejected operations, which may depend on later ones. */
   const applyAll = async <Of>(operations: readonly Operation<Of>[]): Promise<Refusal<Of>[]> => {
-    for (let waiting = operations; ; ) {
+    for (let waiting = operations; ;) {
       const refused = new Map<Operation<Of>, Refusal<Of>>();
       for (const operation of waiting)
         for (const refusal of await one(operation)) refused.set(operation, refusal);

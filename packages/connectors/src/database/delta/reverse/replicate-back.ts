@@ -147,10 +147,7 @@ const batchSize = 1_000;
 const retryHeld = async (job: Round, table: ReverseTable): Promise<void> => {
   await table.refresh?.();
   const page = { run: job.run, name: table.name, state: 'held', limit: batchSize } as const;
-  for (
-    let rows = await listLaterWrites(job.ledger, page);
-    rows.length > 0 && !job.stalled.has(table.name);
-  ) {
+  for (let rows = await listLaterWrites(job.ledger, page); rows.length > 0 && !job.stalled.has(table.name);) {
     await replicate(job, [{ table, rows: rows.map(({ key, places }) => ({ key, noted: places })) }]);
     const last = rows.at(-1);
     rows = last === undefined ? [] : await listLaterWrites(job.ledger, { ...page, after: last });
@@ -164,7 +161,7 @@ const retryHeld = async (job: Round, table: ReverseTable): Promise<void> => {
 export const replicateBack = async (job: ReplicateBack): Promise<number> => {
   const round: Round = { ...job, stalled: new Map() };
   const told = await drainChanges(job, (items) => apply(round, items));
-  for (let before = Number.POSITIVE_INFINITY; ; ) {
+  for (let before = Number.POSITIVE_INFINITY; ;) {
     const held = (await countLaterWrites(job.ledger, job.run)).filter(({ state }) => state === 'held');
     const rows = held.reduce((sum, one) => sum + one.rows, 0);
     if (rows === 0 || rows >= before) return told;

@@ -29,7 +29,7 @@ const page = 1_000;
 const touchedRows = async (job: VerifyBack, table: ReverseTable): Promise<Touched> => {
   const found: Touched = { keys: new Set(), carried: 0, now: 0, old: 0, differing: [] };
   const asked = { run: job.run, name: table.name, limit: page };
-  for (let writes = await listLaterWrites(job.ledger, asked); writes.length > 0; ) {
+  for (let writes = await listLaterWrites(job.ledger, asked); writes.length > 0;) {
     job.signal.throwIfAborted();
     const rows = writes
       .filter(({ key }) => key.length > 0)

@@ -50,7 +50,7 @@ export const alterMysql = async (client: MysqlSession, { table, sql }: TableDdl)
       await textRows(client, 'SET SESSION lock_wait_timeout = DEFAULT');
     }
   };
-  for (const until = Date.now() + idleSearchMs; Date.now() < until; ) {
+  for (const until = Date.now() + idleSearchMs; Date.now() < until;) {
     const begun = Date.now();
     if (await attempt(0)) return;
     await wait(Date.now() - begun < 500 ? 10 : pauseMs);

@@ -48,7 +48,7 @@ const inBrackets = (text: string): [string, string][] | undefined => {
 /** As a scanner sends it: fields of variable length end with the separator GS. */
 const scanned = (text: string): [string, string][] | undefined => {
   const found: [string, string][] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const id = [2, 3]
       .map((length) => text.slice(at, at + length))
       .find((name) => Object.hasOwn(fields, name));

@@ -60,5 +60,4 @@ export type SiteEnvelope<N extends keyof SiteCommandBodies = SiteCommandName> = 
   body: SiteCommandBodies[N];
 };
 export type SiteCommand =
-  | { [N in SiteCommandName]: SiteEnvelope<N> }[SiteCommandName]
-  | SiteEnvelope<'report'>;
+  { [N in SiteCommandName]: SiteEnvelope<N> }[SiteCommandName] | SiteEnvelope<'report'>;
