@@ -32,7 +32,7 @@ export const signIn = async ({ owner: { page, address }, visits }: World): Promi
   await page.keyboard.press('Enter');
 };
 
-// biome-ignore lint/performance/useDomNodeTextContent: `textContent` includes the folded proof
+// `textContent` includes the folded proof
 const visibleText = (root: Locator): Promise<string> => root.innerText();
 
 const expectPlain = (root: Locator): Promise<void> =>
