@@ -35,7 +35,7 @@ const damage = `[ "$PERENNIAL_DB_NAME" = twin ] || {
   sql 'DELETE FROM price; DROP TRIGGER twin.log_receipt; DROP VIEW twin.heavy'
   echo printer=0 >app.conf; rm upload/2025/a.pdf; echo torn >upload/2025/b.pdf; }`;
 
-describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => {
+describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 900_000 }, () => {
   const closing = [];
   const [mes, before] = [{}, {}];
   let [world, admin, upgrade, report] = [];

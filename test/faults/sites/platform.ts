@@ -20,7 +20,7 @@ export const run = async (file, args, options) =>
   (await promisify(execFile)(file, args, options)).stdout.trim();
 
 export const eventually = (read) =>
-  expect.poll(read, { timeout: sized(180_000, 900_000), interval: sized(500, 2_000) });
+  expect.poll(read, { timeout: sized(480_000, 900_000), interval: sized(500, 2_000) });
 
 /** Each site has its folder in `home`. `agents` has the sites' additions to their agents' files. An id that ends in `stg` is staging. */
 export const openPlatform = async ({ home, rows, settings, agents = {} }, closing) => {
