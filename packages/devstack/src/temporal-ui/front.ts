@@ -24,11 +24,16 @@ const maxHeaderSize = 256 * 1_024;
 type Front = { behind: number; signIn: SignIn; isWritable?: boolean };
 type Rewrite = (text: string) => string | Promise<string>;
 
+/** The UI's page allows its start script by a hash, with which Chromium 158 refuses the modules that the script imports. */
+const allowOwnModules = (page: string): string =>
+  page.replace(`content="script-src 'strict-dynamic' `, `content="script-src 'self' `);
+
 const rewriteOf = (
-  { method, url = '' }: IncomingMessage,
+  { method, url = '', headers }: IncomingMessage,
   { behind, signIn, isWritable }: Front,
 ): Rewrite | undefined => {
   if (method !== 'GET') return undefined;
+  if (headers.accept?.startsWith('text/html') && !url.startsWith('/api/')) return allowOwnModules;
   const [path = ''] = url.split('?');
   if (path === '/api/v1/settings') return (text) => withSignIn(text, signIn, isWritable);
   if (!/^\/api\/v1\/namespaces\/[^/]+\/workflows\/[^/]+$/.test(path)) return undefined;
