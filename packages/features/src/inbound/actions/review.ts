@@ -2,7 +2,7 @@ import { judgeReply } from '@perennial/domain/inbound/urgency/judge';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { InboundDeps } from './deps.ts';
-import { receiveInbound } from './receive.ts';
+import { processInbound } from './process.ts';
 
 /**
  * Treats words that reached their ticket directly, by the portal, a personal link or the API, like those of a mail: a
@@ -16,7 +16,7 @@ export const reviewWords = async (
 ): Promise<void> => {
   const { tenant, no, customer } = ticket;
   if (judgeReply(text, id === undefined ? undefined : ticket) === 'none') return;
-  await receiveInbound(deps, tenant, {
+  const message = await deps.store.inbound.acceptLeased(tenant, {
     channel: 'portal',
     externalId: `${no}/${id ?? 'opened'}`,
     receivedAt,
@@ -30,4 +30,9 @@ export const reviewWords = async (
     attachments: [],
     intent: { kind: 'review', ticket: no },
   });
+  if (message.outcome) return;
+  // The words are on their ticket already, and the message stays queued.
+  await processInbound(deps, message).catch((err: unknown) =>
+    deps.logger.warn({ err, ticket: no }, 'failed to review a possible outage; will retry'),
+  );
 };
