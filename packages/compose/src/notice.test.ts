@@ -42,7 +42,7 @@ describe.each(locales)('%s', (locale) => {
     const data = {
       ...(kind === 'opened' ? {} : { clock: 'response' }),
       pct: 80,
-      recipient: 'qa@acme.example',
+      ...(kind === 'delivery-settled' && { recipient: 'qa@acme.example' }),
     };
     const text = eventText({ ...event, kind, data }, unassigned, locale, nameOf);
     expect(text).toMatch(/[.。]$/);
