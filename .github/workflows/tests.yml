@@ -1,4 +1,5 @@
 # Every job calls .ci/run, which installs what it needs. docs/develop/contributing.md describes the suites.
+# Ubuntu forbids user namespaces, which the tests of full disks and scratch copies need.
 name: Tests
 
 on:
@@ -26,6 +27,7 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: "3.15"
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
 
   all:
@@ -44,6 +46,7 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: "3.15"
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run test:all --shard ${{ matrix.piece }}/${{ strategy.job-total }}
 
   soak:
@@ -65,4 +68,5 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: "3.15"
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run test:soak --shard ${{ matrix.piece }}/${{ strategy.job-total }}

@@ -77,7 +77,11 @@ archive_command = 'pgbackrest --config=${folder}/primary.conf --stanza=erp archi
     sql,
     stop,
     /** The site's script target. The worker's PERENNIAL_SITE_FOLDERS must include its folder. */
-    target: { kind: 'script', folder: join(folder, 'target') } as const,
+    target: {
+      kind: 'script',
+      folder: join(folder, 'target'),
+      env: { PGHOST: folder, PGUSER: 'postgres', PGDATABASE: 'postgres' },
+    } as const,
     /** The body of `PUT /v1/sites/{id}/backup-policy`. */
     policy: {
       rpo: '15m',

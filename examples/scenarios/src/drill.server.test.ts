@@ -7,7 +7,7 @@ import { runProbe } from '@perennial/connectors/probe/run';
 import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
 import { localShell } from '@perennial/connectors/upgrade/shell/local';
 import { drillSettings } from '@perennial/features/backup-policy/model';
-import { checkOf, readStep, stepsOf } from '@perennial/features/drill/rules/checks';
+import { checkOf, inputsOf, readStep, stepsOf } from '@perennial/features/drill/rules/checks';
 import { planOf } from '@perennial/features/drill/rules/plan';
 import { defaultAccounts, defaultQueries } from '@perennial/features/security-review/rules/postgres';
 import { sized } from '@perennial/testkit/env';
@@ -23,23 +23,17 @@ describe.skipIf(!canRunBackupSite())('a site with pgBackRest', { timeout: 120_00
   }, 120_000);
   afterAll(() => site?.stop());
 
-  const aDrill = (over = {}) => {
+  const aDrill = (over = {}, compares = {}) => {
     count += 1;
     const no = `DR-${count}`;
     const drill = drillSettings.parse({ ...site.policy.drill, ...over });
     const plan = planOf({ drill, stanza: 'erp' }, { id: 'plant', timeZone: 'Asia/Shanghai' });
-    const { ask } = journalTarget(localShell(), { folder: site.target.folder, env: {}, secrets: [] });
-    const run = async (id) =>
-      readStep(
-        await runProbe(
-          checkOf(
-            plan,
-            stepsOf(plan).find((step) => step.id === id),
-          ).probe,
-          { ask },
-          { inputs: [no] },
-        ),
-      );
+    const { ask } = journalTarget(localShell(), { ...site.target, secrets: [] });
+    const run = async (id) => {
+      const step = stepsOf(plan).find((one) => one.id === id);
+      const inputs = inputsOf({ ...plan, compares }, step, no);
+      return readStep(await runProbe(checkOf(plan, step).probe, { ask }, { inputs }));
+    };
     const pass = async (...ids) => {
       for (const id of ids)
         expect({ id, ...(await run(id)) }).toMatchObject({ id, outcome: 'passed', detail: '' });
@@ -70,6 +64,27 @@ describe.skipIf(!canRunBackupSite())('a site with pgBackRest', { timeout: 120_00
     expect(readFileSync(join(drill.folder, 'pgbackrest.conf'), 'utf8')).toMatch(/process-max=2\n$/);
     expect(await aDrill({ config, configInclude: false }).run('prepare')).toMatchObject({
       outcome: 'inconclusive',
+    });
+  });
+
+  test('the copy is complete only with the attachments, and while the live database can be read', async () => {
+    const script = 'mkdir files && echo scan >files/a.pdf && tar cf files-1.tar files && chmod -R a+rX .';
+    execFileSync('sh', ['-c', script], { cwd: site.target.folder });
+    const without = aDrill({}, { folders: ['files'], databases: ['postgres', 'gone'] });
+    await without.pass('prepare', 'restore', 'recover');
+    expect(await without.run('compare')).toMatchObject({
+      outcome: 'inconclusive',
+      facts: { comparison: 'partial' },
+      detail: expect.stringMatching(
+        /Not compared.*database gone\nNot part of this backup \(1\): files\/a.pdf/,
+      ),
+    });
+    const whole = aDrill({ attachments: 'files-*.tar' }, { folders: ['files'] });
+    await whole.pass('prepare', 'restore', 'recover', 'attachments');
+    expect(await whole.run('compare')).toMatchObject({
+      outcome: 'passed',
+      facts: { comparison: 'complete' },
+      detail: 'Found in the copy: 2 tables and 1 files.',
     });
   });
 

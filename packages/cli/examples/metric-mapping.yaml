@@ -102,6 +102,59 @@ metrics:
       JOIN location loc ON loc.code = s.location_code
       JOIN warehouse w ON w.code = loc.warehouse_code
 
+  # For a sum, the denominator only counts the rows.
+  sales-amount:
+    dimensions: [warehouse, product]
+    sql: |
+      SELECT CAST(occurred_at AT TIME ZONE :time_zone AS date) AS day, w.name AS warehouse, i.name AS product,
+        s.quantity * i.price AS numerator, 1 AS denominator
+      FROM stock_ledger s JOIN item i USING (item_no)
+      JOIN location loc ON loc.code = s.location_code
+      JOIN warehouse w ON w.code = loc.warehouse_code
+      WHERE document_kind = 'delivery'
+
+  sales-quantity:
+    dimensions: [warehouse, product]
+    sql: |
+      SELECT CAST(occurred_at AT TIME ZONE :time_zone AS date) AS day, w.name AS warehouse, i.name AS product,
+        s.quantity AS numerator, 1 AS denominator
+      FROM stock_ledger s JOIN item i USING (item_no)
+      JOIN location loc ON loc.code = s.location_code
+      JOIN warehouse w ON w.code = loc.warehouse_code
+      WHERE document_kind = 'delivery'
+
+  stock-value:
+    dimensions: [warehouse, product]
+    sql: |
+      WITH days AS (
+        SELECT LEAST(CAST(month + interval '1 month - 1 day' AS date), :to) AS day
+        FROM generate_series(date_trunc('month', CAST(:from AS timestamp)), :to, interval '1 month') month
+      ), stock AS (
+        SELECT day, item_no, location_code, SUM(CASE direction WHEN 'in' THEN quantity ELSE -quantity END) AS quantity
+        FROM days JOIN stock_ledger ON CAST(occurred_at AT TIME ZONE :time_zone AS date) <= day
+        GROUP BY 1, 2, 3
+      )
+      SELECT s.day, w.name AS warehouse, i.name AS product, s.quantity * i.price AS numerator, 1 AS denominator
+      FROM stock s JOIN item i USING (item_no)
+      JOIN location loc ON loc.code = s.location_code
+      JOIN warehouse w ON w.code = loc.warehouse_code
+
+  stock-quantity:
+    dimensions: [warehouse, product]
+    sql: |
+      WITH days AS (
+        SELECT LEAST(CAST(month + interval '1 month - 1 day' AS date), :to) AS day
+        FROM generate_series(date_trunc('month', CAST(:from AS timestamp)), :to, interval '1 month') month
+      ), stock AS (
+        SELECT day, item_no, location_code, SUM(CASE direction WHEN 'in' THEN quantity ELSE -quantity END) AS quantity
+        FROM days JOIN stock_ledger ON CAST(occurred_at AT TIME ZONE :time_zone AS date) <= day
+        GROUP BY 1, 2, 3
+      )
+      SELECT s.day, w.name AS warehouse, i.name AS product, s.quantity AS numerator, 1 AS denominator
+      FROM stock s JOIN item i USING (item_no)
+      JOIN location loc ON loc.code = s.location_code
+      JOIN warehouse w ON w.code = loc.warehouse_code
+
   # Two kinds of rows: the cost of what was sold, and the stock value at each month end.
   inventory-turns:
     dimensions: [warehouse, product]

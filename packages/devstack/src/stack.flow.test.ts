@@ -73,7 +73,7 @@ test('a stack starts, tells, survives kills, stops without a trace, and comes ba
   expect(before.filter(isRunning)).toEqual([]);
   expect(existsSync(readyFile(dir))).toBe(false);
 
-  const again = await runStack(options);
+  const again = await runStack({ ...options, portBase: undefined });
   onTestFinished(() => again.stop());
   const { pids: _pids, ...addresses } = again.ready;
   const { pids: _first, ...firstAddresses } = first;

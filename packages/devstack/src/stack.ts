@@ -35,6 +35,7 @@ import { redact } from './redact.ts';
 import { consoleProxyEnv, type NodeProcess, serviceEnv, serviceSpec } from './services.ts';
 import { setDataAside } from './set-aside.ts';
 import { type StagingStarter, stagingStarter } from './staging-starter.ts';
+import { noteSettings } from './started-with.ts';
 
 export type StackHooks = Pick<MongodOptions, 'becomePrimary'> & {
   /** Runs while the databases start. */
@@ -90,9 +91,11 @@ export class AlreadyRunning extends Error {
   }
 }
 
-const portsFor = async (dir: string, base: number | undefined, { take }: PortClaims): Promise<Ports> => {
+/** A data folder keeps its ports unless another base is given, because links in sent mail name them. */
+const portsFor = async (dir: string, given: number | undefined, { take }: PortClaims): Promise<Ports> => {
   const file = join(dir, 'ports.json');
   const last = readJson<{ base: number | null; ports: Ports }>(file);
+  const base = given ?? last?.base ?? undefined;
   const same = last?.base === (base ?? null) ? last.ports : {};
   const ports = await choosePorts(
     wantedPorts(base),
@@ -161,6 +164,7 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     if (replaced) options.log(`the previous data is in ${replaced}; delete it when you no longer need it`);
     refuseIfMovedOut(place.dir);
     mkdirSync(join(place.dir, 'mail'), { recursive: true });
+    noteSettings(place.dir, options.env);
     const ports = await portsFor(place.dir, options.portBase, claims);
     const where = {
       ...place,

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { stopDemoErp } from './demo/erp.ts';
 import { startTour } from './demo/tour.ts';
 import { type Environment, inherited, remoteTemporal } from './env.ts';
-import { givenIn } from './given.ts';
+import { givenIn, givenNames } from './given.ts';
 import { entryPoint, toolsRoot } from './here.ts';
 import { localServices } from './local-services.ts';
 import { argumentsOf, OptionError, type StartOptions } from './options.ts';
@@ -19,22 +19,32 @@ import { readReady } from './ready.ts';
 import { nodeEnv } from './services.ts';
 import { openSetUp } from './set-up-hooks.ts';
 import { AlreadyRunning, runStack } from './stack.ts';
+import { changedSettings } from './started-with.ts';
 import { failWith, say, summary } from './talk.ts';
 
-/** `dir` is absolute. */
-export type UpOptions = StartOptions & { dir: string };
+/** `dir` is absolute. `settings`: the variables that a running stack must already have. Default: those of its addresses. */
+export type UpOptions = StartOptions & { dir: string; settings?: readonly string[] };
 
 class Interrupted extends Error {}
 
 /** Another supervisor has the folder: waits until it is up, then prints its addresses. */
-const showRunning = async (dir: string, pid: number, signal: AbortSignal): Promise<void> => {
+const showRunning = async (
+  { dir, settings = givenNames }: UpOptions,
+  env: Environment,
+  pid: number,
+  signal: AbortSignal,
+): Promise<void> => {
   while (!readReady(dir) && holder(dir)) await sleep(200, undefined, { signal });
   const ready = readReady(dir);
   if (!ready)
     throw new StartFailure(`process ${pid} failed to start here`, 'read its output, then start again');
-  say(
-    `Perennial is already running (process ${pid}); stop it first to change its settings:\n\n${summary(ready, dir)}`,
-  );
+  const changed = changedSettings(dir, env, settings);
+  if (changed.length > 0)
+    throw new StartFailure(
+      `Perennial is already running (process ${pid}), without this shell's ${changed.join(', ')}`,
+      'stop it with `perennial down` or `npm stop`, then start it again with all of its settings',
+    );
+  say(`Perennial is already running (process ${pid}):\n\n${summary(ready, dir)}`);
 };
 
 const runInForeground = async (options: UpOptions, env: Environment, signal: AbortSignal): Promise<void> => {
@@ -112,7 +122,7 @@ export const up = async (options: UpOptions, env: Environment): Promise<void> =>
     stream.removeAllListeners('error').on('error', () => {});
   await (options.detach ? runInBackground : runInForeground)(options, env, abort.signal)
     .catch((error: unknown) => {
-      if (error instanceof AlreadyRunning) return showRunning(options.dir, error.by.pid, abort.signal);
+      if (error instanceof AlreadyRunning) return showRunning(options, env, error.by.pid, abort.signal);
       throw error;
     })
     .catch((error: unknown) => (abort.signal.aborted ? say('stopped') : reportFailure(error)))

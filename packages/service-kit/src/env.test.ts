@@ -6,6 +6,7 @@ import {
   commonSettings,
   masterKeySetting,
   optionalAddress,
+  outboundProxySettings,
   parseEnv,
   siteSetting,
   storeSettings,
@@ -96,4 +97,12 @@ test('a master key is 32 bytes in base64, or the setting and the remedy are name
       ok: false,
       faults: [{ name: 'PERENNIAL_MASTER_KEY', message: expect.stringMatching(/openssl/) }],
     });
+});
+
+test('proxy settings are read in either case, and the lower one wins', () => {
+  const env = { https_proxy: 'lower:3128', HTTPS_PROXY: 'upper:3128', NO_PROXY: 'erp.example' };
+  expect(parseEnv(outboundProxySettings, env).env).toEqual({
+    HTTPS_PROXY: 'http://lower:3128',
+    NO_PROXY: 'erp.example',
+  });
 });

@@ -9,8 +9,10 @@ export const parseEnv = <S extends z.ZodRawShape>(
   shape: S,
   env: Record<string, string | undefined>,
 ): { ok: true; env: z.output<z.ZodObject<S>> } | { ok: false; faults: EnvFaults } => {
+  // Proxy settings are as often written in lower case, which other programs prefer.
+  const proxy = { HTTPS_PROXY: env.https_proxy || env.HTTPS_PROXY, NO_PROXY: env.no_proxy || env.NO_PROXY };
   const given = Object.fromEntries(
-    Object.entries(env).filter(([, value]) => value !== undefined && value !== ''),
+    Object.entries({ ...env, ...proxy }).filter(([, value]) => value !== undefined && value !== ''),
   );
   const parsed = z.object(shape).safeParse(given);
   if (parsed.success) return { ok: true, env: parsed.data };

@@ -3,7 +3,7 @@ import { type ProxyTrust, withClientAddress } from './client-address.ts';
 import { releaseStartUpMemory } from './collect-garbage.ts';
 import type { Logger } from './logger.ts';
 import { onShutdown } from './shutdown.ts';
-import { acceptUpgrades, type Upgrades, upgradeOptions } from './upgrade.ts';
+import { acceptUpgrades, serverOptionsOf, type Upgrades } from './upgrade.ts';
 
 export type ServeOptions = {
   fetch: (request: Request, env: object) => Response | Promise<Response>;
@@ -22,12 +22,6 @@ export type ServeOptions = {
   drainMs?: number;
 };
 
-/**
- * Longer than a proxy keeps an idle connection (Caddy: 2 minutes). With Node's 5 s, the server could close one just as
- * a request was sent on it.
- */
-const keepAliveTimeout = 130_000;
-
 /** Listens until SIGTERM or SIGINT, then lets open requests end, runs the closers and exits. */
 export const serve = ({
   fetch,
@@ -40,7 +34,7 @@ export const serve = ({
   onStopping,
   drainMs = 8_000,
 }: ServeOptions): void => {
-  const serverOptions = { ...upgradeOptions(upgrades), keepAliveTimeout };
+  const serverOptions = serverOptionsOf(upgrades);
   const server = listen(
     { fetch: withClientAddress(fetch, proxies), hostname: host, port, serverOptions },
     (at) => logger.info({ host, port: at.port }, 'listening'),

@@ -10,7 +10,10 @@ export type Upgrades = {
 };
 
 /** Other upgrades, such as the h2c that Java's client offers with each request, stay ordinary requests. */
-export const upgradeOptions = (upgrades: Upgrades | undefined): ServerOptions => ({
+export const serverOptionsOf = (upgrades: Upgrades | undefined): ServerOptions => ({
+  // Longer than a proxy keeps an idle connection (Caddy: 2 minutes). With Node's 5 s, the server could close one just as a
+  // request was sent on it.
+  keepAliveTimeout: 130_000,
   shouldUpgradeCallback: ({ url = '' }) => upgrades?.path.test(url) === true,
 });
 

@@ -8,8 +8,8 @@ import { startTracing } from '@perennial/service-kit/tracing';
 import {
   acceptUpgrades,
   forwardUpgrade,
+  serverOptionsOf,
   type Upgrades,
-  upgradeOptions,
 } from '@perennial/service-kit/upgrade';
 import { createConsole } from './app.ts';
 import { built, ensureBuilt } from './build.ts';
@@ -27,7 +27,7 @@ const agentLinks: Upgrades = {
   handle: (request, socket, head) =>
     forwardUpgrade(request, socket, head, new URL(request.url ?? '', upstream?.intake ?? links.intake)),
 };
-const server = serve({ fetch, port, hostname: host, serverOptions: upgradeOptions(agentLinks) });
+const server = serve({ fetch, port, hostname: host, serverOptions: serverOptionsOf(agentLinks) });
 const closeLinks = acceptUpgrades(server, agentLinks);
 server.once('error', (error) => {
   process.stderr.write(`console failed to listen on ${host}:${port}: ${error.message}\n`);

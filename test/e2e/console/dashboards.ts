@@ -121,7 +121,7 @@ export const dashboardJourneys = (its: Its): void => {
       '成品库',
     );
     await run(`bi results ${site} --by month --out months.csv`);
-    expect((await readFile(join(folder, 'months.csv'), 'utf8')).split('\r\n')).toHaveLength(15 * 12 + 2);
+    expect((await readFile(join(folder, 'months.csv'), 'utf8')).split('\r\n')).toHaveLength(19 * 12 + 2);
     await writeFile(
       join(folder, 'own.yaml'),
       (await readFile(join(folder, 'erp.yaml'), 'utf8')).replace(

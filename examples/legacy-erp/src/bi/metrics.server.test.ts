@@ -32,7 +32,7 @@ test.each([
   ['2026-Q2', '2026-04-01', '2026-06-30', undefined],
   ['2026-02-10..2026-03-05', '2026-02-10', '2026-03-05', undefined],
   ['this-year', '2026-01-01', today, '凝血检测试剂'],
-])('all 15 metrics equal an independent calculation for %s', async (period, from, to, product) => {
+])('all metrics equal an independent calculation for %s', async (period, from, to, product) => {
   const figures = await site.figures(file, period, all, product && { product });
   expect(valuesOf(figures)).toEqual(expected({ from, to, product }));
   expect(figures.filter(({ skipped }) => skipped > 0)).toEqual([]);

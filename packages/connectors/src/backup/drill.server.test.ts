@@ -102,7 +102,7 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
       comparison: undefined,
       detail: '',
       files: 2,
-      findings: ['rpoMissed'],
+      findings: ['rpoMissed', 'unconfirmed'],
       recoveredTo: Date.UTC(2020, 0, 1),
     });
   });
@@ -137,6 +137,7 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
         { folders: ['files', 'nowhere'], databases: ['erp', 'hidden'] },
       ),
     ).toMatchObject({
+      outcome: 'inconclusive',
       comparison: 'partial',
       compared: expect.stringMatching(/Not compared.*database hidden,nowhere\nNot part of this backup \(2\)/),
     });

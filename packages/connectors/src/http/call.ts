@@ -13,6 +13,8 @@ export type Call = {
   timeoutMs: number;
   /** Internal hosts and networks that may be called; see `domain/net`. */
   allow: readonly string[];
+  /** Replaces the trusted certificate authorities. */
+  ca?: string | undefined;
   /** Told once somebody at the other end has taken the call. */
   onConnected?: () => void;
 };
@@ -21,7 +23,7 @@ export type Answer = Body & { status: number; headers: IncomingMessage['headers'
 
 const answered = (
   url: URL,
-  { method, headers, body, timeoutMs, allow, onConnected }: Call,
+  { method, headers, body, timeoutMs, allow, ca, onConnected }: Call,
 ): Promise<IncomingMessage> => {
   const found = destinationOf(url.href, allow, 'PERENNIAL_SITE_ALLOW');
   if ('fault' in found) throw new Error(found.fault.message);
@@ -32,6 +34,7 @@ const answered = (
       {
         method,
         headers: body === undefined ? headers : { ...headers, 'content-length': Buffer.byteLength(body) },
+        ...(ca && { ca }),
         signal: AbortSignal.timeout(timeoutMs),
         lookup: guardedLookup(found, (host, done) => lookup(host, { all: true }, done)),
       },

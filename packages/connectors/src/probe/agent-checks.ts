@@ -90,9 +90,9 @@ export const agentChecks = ({
     const once = async (): Promise<void> => {
       const began = Date.now();
       try {
-        const { at, tookMs, outcome, value, evidence } = await runProbe(probe, site, { signal });
+        const { at, tookMs, outcome, value, path, evidence } = await runProbe(probe, site, { signal });
         if (signal.aborted) return;
-        buffer.add({ check: id, at, tookMs, outcome, value, evidence: evidence.slice(0, 500) });
+        buffer.add({ check: id, at, tookMs, outcome, value, path, evidence: evidence.slice(0, 500) });
         listener();
       } catch (error) {
         if (signal.aborted) return;

@@ -9,6 +9,7 @@ type Options = {
   /** For all hops together. */
   timeoutMs: number;
   follow: boolean;
+  ca?: string | undefined;
   staysOnOrigin?: boolean | undefined;
   /** Called with false at each redirect, and with true once a host has accepted the connection. */
   onConnection?: (isConnected: boolean) => void;
@@ -38,7 +39,7 @@ const redirected = (request: PreparedRequest, status: number, from: URL, to: URL
 export const fetchPage = async (
   start: URL,
   first: PreparedRequest,
-  { allow, timeoutMs, follow, staysOnOrigin, onConnection }: Options,
+  { allow, timeoutMs, follow, ca, staysOnOrigin, onConnection }: Options,
 ): Promise<Answer & { url: URL }> => {
   const deadline = performance.now() + timeoutMs;
   // Login pages often redirect until their session cookie comes back.
@@ -53,6 +54,7 @@ export const fetchPage = async (
       body: request.body,
       timeoutMs: Math.max(1, Math.ceil(deadline - performance.now())),
       allow,
+      ca,
       onConnected: () => onConnection?.(true),
     });
     const { location, 'set-cookie': received = [] } = response.headers;

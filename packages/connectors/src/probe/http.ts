@@ -17,6 +17,11 @@ const mayReceiveSecrets = (
   { url = '', ownHosts = [] }: ProbeSite,
 ): boolean => origin === URL.parse(url)?.origin || ownHosts.includes(host) || ownHosts.includes(hostname);
 
+/** Without the session ids that Java and ASP.NET put into a path. */
+const pathOf = ({ pathname }: URL): string => pathname.replace(/;.*|\/\(\w\([^/]*\)\)/g, '');
+
+const unknownIssuer = /^UNABLE_TO_(VERIFY_LEAF_SIGNATURE|GET_ISSUER_CERT)|SELF_SIGNED_CERT/;
+
 export const probeHttp = async (probe: Probe & { how: 'http' }, site: ProbeSite): Promise<Finding> => {
   const { expectText, timeoutMs } = probe;
   const url = targetUrl(probe.url, { url: site.url });
@@ -31,6 +36,7 @@ export const probeHttp = async (probe: Probe & { how: 'http' }, site: ProbeSite)
     const page = await fetchPage(url, prepared, {
       allow: site.allow,
       timeoutMs,
+      ca: probe.ca,
       staysOnOrigin: site.isScratch,
       follow: probe.followRedirects ?? !expected.some(isRedirect),
       onConnection: (state) => {
@@ -42,7 +48,12 @@ export const probeHttp = async (probe: Probe & { how: 'http' }, site: ProbeSite)
     const seen = { method: prepared.method, url: request.slice(prepared.method.length + 1), status };
     const hasText = expectText === undefined || body.includes(expectText) || utf8.includes(expectText);
     if (expected.includes(status) && hasText)
-      return { outcome: 'ok', ...codedEvidence(msg('probe.page', seen)), http: { request, status } };
+      return {
+        outcome: 'ok',
+        ...codedEvidence(msg('probe.page', seen)),
+        ...(expectText === undefined && { path: mask(pathOf(page.url)).slice(0, 300) }),
+        http: { request, status },
+      };
     const excerpt = evidenceOf(mask(body).slice(0, 4_000));
     const missing = expected.includes(status) ? 'text' : 'status';
     const evidence =
@@ -60,9 +71,12 @@ export const probeHttp = async (probe: Probe & { how: 'http' }, site: ProbeSite)
     return { outcome: 'failed', ...evidence, http: { request, status, missing, excerpt } };
   } catch (error) {
     const isReached = isConnected || errorCodeOf(error) === 'ECONNREFUSED';
+    const cause = unknownIssuer.test(errorCodeOf(error) ?? '')
+      ? msg('probe.unknownIssuer', { origin: url.origin })
+      : { ...causeOf(error), message: mask(reasonOf(error)) };
     return {
       outcome: isOutage(error) ? 'failed' : 'refused',
-      ...codedEvidence({ ...causeOf(error), message: mask(reasonOf(error)) }),
+      ...codedEvidence(cause),
       http: isReached ? { request, missing: 'response' } : { request },
     };
   }

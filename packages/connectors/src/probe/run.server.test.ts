@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import { createServer as createHttps } from 'node:https';
 import { createServer as createTls } from 'node:tls';
 import { probeSchema } from '@perennial/domain/probe/schema';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -69,6 +70,22 @@ test('a certificate gives its days left', async () => {
     outcome: 'ok',
     value: 9,
   });
+});
+
+test('a site’s own certificate authority is trusted by the probe that names it, and by no other', async () => {
+  const args = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -subj /CN=erp';
+  const pem = execFileSync('openssl', [...args.split(' '), '-addext', 'subjectAltName=IP:127.0.0.1'], {
+    stdio: ['ignore', 'pipe', 'ignore'],
+  }).toString();
+  const port = await listen(createHttps({ key: pem, cert: pem }, (_, response) => response.end()));
+  const page = { how: 'http', url: `https://127.0.0.1:${port}/orders;jsessionid=1` };
+  const ca = pem.slice(pem.indexOf('-----BEGIN CERTIFICATE'));
+  expect(await run({ ...page, ca })).toMatchObject({ outcome: 'ok', path: '/orders' });
+  expect(await run(page)).toMatchObject({
+    outcome: 'refused',
+    evidence: expect.stringContaining('field ca'),
+  });
+  expect(() => run({ ...page, ca: pem })).toThrow('no private key');
 });
 
 describe.each(stockDatabases)('SQL on $name', ({ start }) => {

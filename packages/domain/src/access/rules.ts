@@ -144,6 +144,8 @@ const platform = {
   'report.seal': ['lead', 'project-manager'],
   // What is done about a report, by whom and when.
   'improvement.write': ['lead', 'qa', 'project-manager'],
+  // Only one's own.
+  'improvement.complete': authors,
   // Tickets drawn for review, and the signatures for them.
   'oversight.read': ['lead', 'qa', 'project-manager', 'administrator', 'auditor'],
   // Whoever worked on the ticket is refused, whatever their role.

@@ -52,7 +52,7 @@ export type MonitorTemplate = {
 };
 
 export type Sample = { at: number; verdict: Verdict; tookMs: number; value?: number | undefined };
-export type MonitorResult = Sample & { evidence: string };
+export type MonitorResult = Sample & { evidence: string; path?: string };
 
 /** Consecutive results of one kind. */
 export type Streak = { since: number; n: number };
@@ -91,6 +91,8 @@ export type Monitor = MonitorRef & {
   last?: MonitorResult;
   lastFailure?: MonitorResult;
   beat?: Beat;
+  /** Where its page ended in the first result after its probe was saved. */
+  usualPath?: string;
 };
 
 /** A site's windows as they were agreed from `since` on, so that a later edit does not rewrite the past. */

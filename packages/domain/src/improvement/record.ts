@@ -17,7 +17,7 @@ export const improvement = defineRecord({
   title: 'what',
   transitions: { open: ['done', 'dropped'], done: ['open', 'dropped'], dropped: ['open', 'done'] },
   closedStates: ['done', 'dropped'],
-  permissions: { read: 'report.read', write: 'improvement.write' },
+  permissions: { read: 'report.read', write: 'improvement.write', complete: 'improvement.complete' },
   indexes: ['contract'],
   sortBy: 'dueOn',
   unpaged: true,

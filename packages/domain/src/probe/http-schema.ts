@@ -51,4 +51,14 @@ export const httpRequestFields = {
   ...httpAuth.shape,
   body: z.union([bodyText, bodyJson.pipe(bodyText)]).optional(),
   followRedirects: z.boolean().optional().describe('Default: true, unless a redirect status is expected'),
+  ca: z
+    .string()
+    .trim()
+    .max(20_000)
+    .refine(
+      (text) => text.includes('-----BEGIN CERTIFICATE-----') && !text.includes('PRIVATE KEY'),
+      rule('probe.ca'),
+    )
+    .optional()
+    .describe('PEM certificates that this probe trusts, in place of the public authorities'),
 };

@@ -15,6 +15,8 @@ export type HttpRequest = HttpAuth & {
   method?: (typeof httpMethods)[number] | undefined;
   body?: string | undefined;
   followRedirects?: boolean | undefined;
+  /** PEM certificates that this probe trusts, in place of the public authorities. */
+  ca?: string | undefined;
 };
 
 export const methodOf = ({ method, body }: { method?: string | undefined; body?: unknown }): string =>
@@ -121,6 +123,8 @@ export type ProbeResult = Coded<'evidence'> & {
   outcome: 'ok' | 'failed' | 'refused';
   /** The days a certificate has left, a query's first cell, or the last line of a script, if that is a number. */
   value?: number | undefined;
+  /** The path on which a page ended, after any redirects. Absent if `expectText` identifies the page. */
+  path?: string | undefined;
   columns?: string[] | undefined;
   rows?: (string | null)[][] | undefined;
   /** The query had more than `maxRows`. */

@@ -75,6 +75,7 @@ const measured = {
   tookMs: z.number().min(0),
   outcome: z.enum(['ok', 'failed', 'refused']),
   value: z.number().optional(),
+  path: z.string().max(300).optional(),
   evidence: z.string().max(2_000),
 };
 

@@ -39,7 +39,8 @@ export type RecordType<R extends StoredRecord = StoredRecord> = {
   fields: Fields;
   /** The field that names a record in lists and mails. */
   title: string;
-  permissions: { read: Procedure; write: Procedure };
+  /** With `complete`, the owner that `reminder` names may set their own record to `done`. */
+  permissions: { read: Procedure; write: Procedure; complete?: Procedure };
   /** Fields that lists can be filtered by. Each gets an index. */
   indexes?: readonly string[];
   /** Lists are in ascending order of this field. Default: `openedAt`. */

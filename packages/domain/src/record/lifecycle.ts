@@ -57,3 +57,6 @@ const remindEveryMs = 7 * 86_400_000;
 
 export const needsReminder = (type: StandardType, record: StandardRecord, now: number): boolean =>
   isOverdue(type, record, now) && (record.remindedAt ?? 0) + remindEveryMs <= now;
+
+export const isOwnedBy = ({ reminder }: StandardType, record: object, person: string): boolean =>
+  reminder !== undefined && fieldValue(record, reminder.owner) === person;

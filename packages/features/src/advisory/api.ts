@@ -1,4 +1,6 @@
 import { notFound } from '@perennial/domain/errors';
+import { closed } from '@perennial/domain/input/closed';
+import { text } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { parseFileAs, readFileBody } from '@perennial/feature-kit/http/read-file';
@@ -11,6 +13,7 @@ import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { assess } from './actions/assess.ts';
 import { importAdvisories } from './actions/import.ts';
+import { sendAdvisory } from './actions/send.ts';
 import { closures } from './records.ts';
 import { isNamed, type Vulnerability } from './rules/exposure.ts';
 import { unknownCauses, verdicts } from './rules/match.ts';
@@ -60,6 +63,12 @@ const importedSchema = model('AdvisoryImport', {
   added: z.number(),
   updated: z.number(),
   unchanged: z.number(),
+});
+const sentSchema = model('AdvisorySent', {
+  sent: z.array(z.string()).describe('Names of customers'),
+  unreachable: z
+    .array(z.string())
+    .describe('Names of the customers that have no owner with an email address'),
 });
 const listQuery = z.strictObject({ site: registerId.optional() });
 const wrapped = z.object({ vulns: osvList });
@@ -160,5 +169,23 @@ export const routes: Routes = (app, deps) => {
     response: importedSchema,
     handle: async (c, { respond }) =>
       respond(await importAdvisories(deps, c.var.scope, await readAdvisories(c))),
+  });
+
+  route(app, {
+    method: 'post',
+    path: '/v1/advisories/:id/send',
+    permission: 'site-security.write',
+    summary: 'Mail an advisory to the owners of the customers that it affects',
+    description: 'Each owner learns of their own sites only, and gets one mail until the advisory changes.',
+    tag,
+    body: closed({ note: text(2_000).optional() }),
+    response: sentSchema,
+    handle: async (c, { readBody, respond }) => {
+      const [{ scope }, id] = [c.var, c.req.param('id')];
+      const assessment = await assess(store, scope);
+      const found = assessment.vulnerabilities.find((one) => isNamed(one, id));
+      if (!found) throw notFound(msg('record.notFound', { id }));
+      return respond(await sendAdvisory(deps, scope, assessment, found, (await readBody()).note));
+    },
   });
 };

@@ -5,6 +5,7 @@ import { locale } from '@perennial/cli-kit/language';
 import { formatTime, joined, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import { securityTexts } from '../protection/messages.ts';
+import { sentText } from './rules/sent-text.ts';
 
 const text = () => securityTexts(locale());
 
@@ -69,6 +70,13 @@ export const commands: AddCommands = (program, cli) => {
     .option('--site <id>')
     .action((query) =>
       cli.printPage(intake.get('/v1/advisories', { query }), (items) => table(items.map(advisoryRow))),
+    );
+  advisory
+    .command('send')
+    .argument('<id>')
+    .option('--note <text>')
+    .action((id, body) =>
+      cli.print(intake.post('/v1/advisories/{id}/send', { id, body }), (result) => sentText(text(), result)),
     );
   advisory
     .command('show')

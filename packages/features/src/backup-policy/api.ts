@@ -25,7 +25,7 @@ const tag = 'Backups and drills';
 
 const policyBody = closed({ ...policyShape, reason: reasonText.optional() });
 
-const reportQuery = z.object({
+const reportQuery = z.strictObject({
   exitCode: z.coerce
     .number()
     .int()
@@ -40,6 +40,7 @@ const summary = {
   siteName: z.string(),
   state: z.enum([...backupProblems, 'ok', 'noPolicy']),
   problems: z.array(z.enum(backupProblems)),
+  staleRepositories: z.array(z.number()).optional().describe("By pgBackRest's numbers"),
   lastGoodAt: instant.optional(),
   dueAt: instant.optional().describe('When the next good backup must have finished'),
   ticket: z.string().optional(),
@@ -162,7 +163,7 @@ export const routes: Routes = (app, deps) => {
         ? parseJson(pgBackRestInfo, text)
         : parseJson(plainReport, text);
       const policy = await backupPolicies.update(scope, site.id, (old) => {
-        const report = Array.isArray(body) ? fromPgBackRest(body, old.settings.stanza) : fromPlain(body);
+        const report = Array.isArray(body) ? fromPgBackRest(body, old.settings) : fromPlain(body);
         return {
           record: {
             ...old,

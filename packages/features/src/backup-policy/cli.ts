@@ -13,12 +13,15 @@ const siteRow = ({
   site,
   state,
   problems,
+  staleRepositories = [],
   lastGoodAt,
   dueAt,
   ticket,
 }: Got<'/v1/site-backups'>['items'][number]) => ({
   site,
-  state: (problems.length > 0 ? problems : [state]).map((one) => text()(`backups.${one}`)).join(', '),
+  state: (problems.length > 0 ? problems : [state])
+    .map((one) => text()(`backups.${one}`, { repositories: staleRepositories.join(', ') }))
+    .join(', '),
   lastBackup: formatTime(lastGoodAt),
   due: formatTime(dueAt),
   ticket,

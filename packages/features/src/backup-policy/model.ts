@@ -23,16 +23,14 @@ const pattern = notWindowsPath
   .min(1)
   .max(500)
   .regex(/^[^\0\n]*$/);
+const archives = z.union([pattern, z.array(pattern).max(20)]).optional();
 const engine = z.enum(databaseEngines).optional().describe("Default: the product's, or postgresql");
 
 const restore = z.discriminatedUnion('kind', [
   closed({
     kind: z.enum(['pg_dump', 'mysqldump']),
     files: pattern.describe('A shell pattern. The newest match is restored'),
-    attachments: z
-      .union([pattern, z.array(pattern).max(20)])
-      .optional()
-      .describe('Patterns of tar archives'),
+    attachments: archives.describe('Patterns of tar archives'),
   }),
   closed({
     kind: z.literal('built-in'),
@@ -50,6 +48,7 @@ export const drillSettings = closed({
   restore: restore
     .optional()
     .describe('Default: pgBackRest if the policy has a stanza, otherwise as the product file says'),
+  attachments: archives.describe('Patterns of the tar archives that accompany a pgBackRest backup'),
   configInclude: z
     .union([path(200), z.literal(false)])
     .optional()
@@ -111,6 +110,10 @@ export const policyShape = {
   retentionDays: z.int().min(1).max(36_500).optional(),
   encrypted: z.boolean().default(true),
   stanza: name.optional().describe('Of pgBackRest'),
+  repositories: z
+    .record(z.string().regex(/^\d{1,3}$/), z.union([duration, z.literal(false)]))
+    .optional()
+    .describe("By pgBackRest's number of a repository: its own `maxBackupAge`, or `false` to leave it out"),
   drillEveryDays: z.int().min(1).max(731).default(92),
   drill: drillSettings.optional(),
 };
@@ -126,18 +129,25 @@ export const plainReport = closed({
 });
 
 const cipher = z.string().max(40).optional();
+const status = z.object({ code: z.int(), message: z.string().optional() });
+const database = z.object({ 'repo-key': z.int().optional() }).optional();
 
 /** The output of `pgbackrest info --output=json`. Times are epoch seconds. */
 export const pgBackRestInfo = z.array(
   z.object({
     name: z.string().max(200),
     cipher,
-    status: z.object({ code: z.int(), message: z.string().optional() }),
-    archive: z.array(z.object({ id: text(40), max: text(40).nullish() })).optional(),
+    status,
+    repo: z
+      .array(z.object({ key: z.int(), cipher, status }))
+      .max(256)
+      .default([]),
+    archive: z.array(z.object({ id: text(40), database, max: text(40).nullish() })).optional(),
     backup: z
       .array(
         z.object({
           label: text(100),
+          database,
           archive: z.object({ stop: text(40).nullish() }).nullish(),
           error: z.boolean().nullish(),
           timestamp: z.object({ stop: z.int().min(0) }),

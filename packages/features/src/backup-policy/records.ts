@@ -18,6 +18,14 @@ export type BackupEvidence = {
   archive?: { position: string; since: number; seenAt: number } | undefined;
   /** What pgBackRest says is wrong with the repository. */
   error?: string | undefined;
+  /** Each by itself, if pgBackRest has several. */
+  repositories?: RepositoryEvidence[] | undefined;
+};
+
+/** `listedAt`: when it was first reported. */
+export type RepositoryEvidence = Pick<BackupEvidence, 'lastGoodAt' | 'oldestKeptAt' | 'archive'> & {
+  key: number;
+  listedAt: number;
 };
 
 /** Its id is the site's. */

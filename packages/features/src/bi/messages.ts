@@ -11,7 +11,7 @@ type Code = keyof typeof en.texts;
 type After<Prefix extends string, C = Code> = C extends `${Prefix}.${infer Rest}` ? Rest : never;
 type MetricId<C = Code> = C extends `${infer Id}.definition` ? Id : never;
 
-const digits = { percent: 1, hours: 1, count: 0, turns: 2 };
+const digits = { percent: 1, hours: 1, count: 0, turns: 2, amount: 2, quantity: 2 };
 
 /** Rounded towards zero, so that 99.99 never reads as 100. A small value gets more digits, so that it never reads as 0. */
 export const valueText = (t: BiText, unit: After<'unit'>, value: number | null): string => {

@@ -7,7 +7,7 @@ export type Dimension = (typeof dimensions)[number];
 export const groupings = ['month', ...dimensions] as const;
 export type Grouping = (typeof groupings)[number];
 
-export const erpUnits = ['percent', 'hours', 'count', 'turns'] as const;
+export const erpUnits = ['percent', 'hours', 'count', 'turns', 'amount', 'quantity'] as const;
 
 export type ErpMetric = {
   /** Raise it with any change of the definition. Mappings and charts name the version that they were made for. */
@@ -37,6 +37,9 @@ const rate = (owner: Role, ...by: Dimension[]): ErpMetric => ({
 });
 const stock = rate('project-manager', 'warehouse', 'product');
 
+const sales = { ...rate('project-manager', 'warehouse', 'product', 'customer'), formula: 'sum' } as const;
+const onHand = { ...stock, formula: 'sum', asOf: true, better: 'lower' } as const;
+
 export const erpMetrics = {
   'lot-traceability': rate('qa', 'product'),
   'trace-time': { ...rate('qa', 'product'), unit: 'hours', better: 'lower' },
@@ -52,6 +55,10 @@ export const erpMetrics = {
   'complaint-closure': rate('qa', 'product', 'customer', 'category'),
   'capa-on-time': { ...rate('qa', 'category'), apart: 'effective' },
   'adverse-events-on-time': rate('qa', 'product', 'category'),
+  'sales-amount': { ...sales, unit: 'amount' },
+  'sales-quantity': { ...sales, unit: 'quantity' },
+  'stock-value': { ...onHand, unit: 'amount' },
+  'stock-quantity': { ...onHand, unit: 'quantity' },
   'valid-licences': { ...rate('qa', 'category'), asOf: true },
 } satisfies Record<string, ErpMetric>;
 
@@ -142,7 +149,7 @@ export type Figure = Measure & {
   version: number;
   by: Grouping;
   state: FigureState;
-  /** Months in order; other groups the worst first. */
+  /** Months in order; other groups the largest sum or the worst rate first. */
   groups: (Measure & { label: string })[];
   /** Rows that count in neither sum, because their day, numerator or denominator is NULL. */
   skipped: number;

@@ -9,7 +9,6 @@ import { formatTime, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import { recoveryTexts } from '../protection/messages.ts';
 import { comparisonText } from './rules/comparison-text.ts';
-import { shownState } from './rules.ts';
 
 const text = () => recoveryTexts(locale());
 const seconds = (ms: number | undefined) =>
@@ -18,9 +17,7 @@ const seconds = (ms: number | undefined) =>
 const drillRow = ({ no, site, state, manual, result, openedAt }: Got<'/v1/drills'>['items'][number]) => ({
   no,
   site,
-  state: manual
-    ? text()('manual.marked', { text: text()(`state.${state}`) })
-    : text()(`state.${shownState(state, result, false)}`),
+  state: manual ? text()('manual.marked', { text: text()(`state.${state}`) }) : text()(`state.${state}`),
   opened: formatTime(openedAt),
   rpo: seconds(result?.rpoMs),
   rto: seconds(result?.rtoMs),

@@ -4,7 +4,6 @@ import { approvalFor } from '@perennial/store/approval/find';
 import { underOneContract } from '../evidence/one-contract.ts';
 import type { EvidenceSource, ServiceEvidence } from '../evidence/source.ts';
 import { reportApproval } from './rules/approvals.ts';
-import { shownState } from './rules.ts';
 
 /** Every signed report is evidence, but only a drill that passed completes an obligation. */
 const drillEvidence: EvidenceSource = async ({ store, scope, from, to }) => {
@@ -14,7 +13,7 @@ const drillEvidence: EvidenceSource = async ({ store, scope, from, to }) => {
     if (!report || !result || endedAt < from || endedAt >= to) return [];
     const { approvedAt, state } = (await approvalFor(store, reportApproval(drill, report.hash))) ?? {};
     if (approvedAt === undefined || state !== 'approved') return [];
-    const outcome = shownState(result.outcome, result, drill.plan.manual !== undefined);
+    const { outcome } = result;
     return [
       {
         id: `drill/${no}`,
@@ -23,7 +22,7 @@ const drillEvidence: EvidenceSource = async ({ store, scope, from, to }) => {
         at: approvedAt,
         about: endedAt,
         site,
-        kind: result.outcome === 'passed' ? 'drill' : undefined,
+        kind: outcome === 'passed' ? 'drill' : undefined,
         title: inBoth((t) =>
           t(drill.plan.manual ? 'evidence.manualDrill' : 'evidence.drill', { no, site: siteName, outcome }),
         ),

@@ -9,7 +9,12 @@ import type { DrillResult, DrillState, DrillStep, Targets } from './rules.ts';
 
 type With<Name extends keyof DrillSettings> = Omit<DrillSettings, Name | 'restore'> & {
   [Key in Name]: NonNullable<DrillSettings[Key]>;
-} & { timeZone: string; manual?: undefined };
+} & {
+  timeZone: string;
+  manual?: undefined;
+  /** Absent in drills that a release without the comparison requested. */
+  compares?: SiteList;
+};
 
 export type PgBackRestPlan = With<'binaries' | 'database' | 'heartbeat' | 'checks'> & {
   stanza: string;
@@ -23,8 +28,6 @@ export type SiteList = Partial<
 export type DumpPlan = With<'restore' | 'checks'> & {
   engine: DatabaseEngine;
   site: string;
-  /** Absent if the customer has signed the scripts of a release without the comparison. */
-  compares?: SiteList;
 };
 
 /** All that the scripts are made of. */

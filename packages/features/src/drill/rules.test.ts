@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { readStep, stepsOf } from './rules/checks.ts';
 import { resultOf } from './rules.ts';
 
-const planned = stepsOf({ checks: [{ id: 'lots', name: 'Lots' }], limitMinutes: 1 });
+const planned = stepsOf({ checks: [{ id: 'lots', name: 'Lots' }], limitMinutes: 1, compares: {} });
 const ran = (heartbeat = 940_000) =>
   planned.map((step, i) => ({
     ...step,
     outcome: 'passed',
     startedAt: i * 1_000,
     endedAt: i * 1_000 + 900,
-    facts: { declared: '1000000', heartbeat: String(heartbeat) },
+    facts: { declared: '1000000', heartbeat: String(heartbeat), comparison: 'complete' },
   }));
 const targets = (rpo = 60_000, rto = 4_900) => ({ rpo: { ms: rpo }, rto: { ms: rto } });
 
@@ -61,4 +61,13 @@ test('a script passes only with both its exit code and its last line', () => {
     ['ok', 'result=passed\n'],
   ].map(([outcome, output]) => readStep({ outcome, output, evidence: '' }).outcome);
   expect(outcomes).toEqual(['inconclusive', 'inconclusive', 'inconclusive', 'passed']);
+});
+
+test('a drill that has not compared all of the site is inconclusive', () => {
+  const unconfirmed = { outcome: 'inconclusive', findings: ['unconfirmed'] };
+  const partial = { outcome: 'inconclusive', facts: { comparison: 'partial' } };
+  const steps = ran().map((step) => (step.id === 'compare' ? { ...step, ...partial } : step));
+  expect(resultOf(planned, steps, targets())).toMatchObject(unconfirmed);
+  const uncompared = steps.filter(({ id }) => id !== 'compare');
+  expect(resultOf(uncompared, uncompared, targets())).toMatchObject(unconfirmed);
 });

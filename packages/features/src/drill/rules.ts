@@ -14,6 +14,7 @@ export const drillPhases = [
   'prepare',
   'restore',
   'recover',
+  'attachments',
   'heartbeat',
   'check',
   'compare',
@@ -46,6 +47,7 @@ export const drillFindings = [
   'rpoMissed',
   'rtoMissed',
   'incomplete',
+  'unconfirmed',
   'clockAhead',
   'notCleanedUp',
 ] as const;
@@ -70,20 +72,12 @@ export type DrillResult = {
   rtoMs?: number | undefined;
 };
 
-/** What people read as a drill's state. It is `limited` if its copy passed without being compared with the whole site. */
-export const shownState = <State extends DrillState>(
-  state: State,
-  result: Pick<DrillResult, 'comparison'> | undefined,
-  isManual: boolean,
-): State | 'limited' =>
-  state === 'passed' && !isManual && result?.comparison !== 'complete' ? 'limited' : state;
-
 export const cleanUp = 'clean-up';
 
 /** A heartbeat later than the failure by more than this means a wrong clock or time zone. */
 const toleranceMs = 5_000;
 
-/** A drill passes only if every planned step has passed and both targets are met. A partial comparison is a stated limit. */
+/** A drill passes only if every planned step has passed, both targets are met, and the copy has all of the site. */
 export const resultOf = (
   planned: readonly PlannedStep[],
   steps: readonly DrillStep[],
@@ -92,11 +86,12 @@ export const resultOf = (
   const passed = (id: string) => steps.find((step) => step.id === id && step.outcome === 'passed');
   const instant = (id: string, fact: string): number | undefined =>
     Number(passed(id)?.facts[fact]) || undefined;
-  const [prepare, declaredAt, recoveredTo] = [
+  const [prepare, declaredAt, heartbeat] = [
     passed('prepare'),
     instant('prepare', 'declared'),
     instant('heartbeat', 'heartbeat'),
   ];
+  const recoveredTo = heartbeat && Math.min(heartbeat, instant('attachments', 'heartbeat') ?? Infinity);
   const compared = steps.find(({ id }) => id === 'compare');
   const comparison = comparisons.find((one) => one === compared?.facts.comparison);
   const isUncompared =
@@ -108,11 +103,13 @@ export const resultOf = (
   const rpoMs = lostMs === undefined || clockAhead ? undefined : Math.max(0, lostMs);
   const rtoMs = prepare && last && last.endedAt - prepare.startedAt;
   const stepFailed = steps.some(({ id, outcome }) => outcome === 'failed' && id !== cleanUp);
+  const incomplete = !stepFailed && (rtoMs === undefined || lostMs === undefined || isUncompared);
   const has: Record<DrillFinding, boolean> = {
     stepFailed,
     rpoMissed: (rpoMs ?? 0) > rpo.ms,
     rtoMissed: (rtoMs ?? 0) > rto.ms,
-    incomplete: !stepFailed && (rtoMs === undefined || lostMs === undefined || isUncompared),
+    incomplete,
+    unconfirmed: !stepFailed && !incomplete && comparison !== 'complete',
     clockAhead,
     notCleanedUp: !passed(cleanUp),
   };
@@ -126,7 +123,7 @@ export const resultOf = (
     rpoMs,
     rtoMs,
     backup: prepare?.facts.backup,
-    files: Number(passed('restore')?.facts.files) || undefined,
+    files: Number((passed('attachments') ?? passed('restore'))?.facts.files) || undefined,
     comparison,
     readOnlyVerified: prepare?.facts.repository === 'read-only',
   };

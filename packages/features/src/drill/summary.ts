@@ -12,11 +12,11 @@ import { summary as zhCN } from './messages/zh-CN.ts';
 import type { Drill } from './records.ts';
 import { comparisonText } from './rules/comparison-text.ts';
 import { manualResult } from './rules/manual.ts';
-import { type DrillResult, shownState } from './rules.ts';
+import type { DrillResult } from './rules.ts';
 
 const messages = defineMessages(en, zhCN);
 
-const resultLines = ({ targets, plan }: Drill, result: DrillResult, locale: Locale) => {
+const resultLines = ({ targets }: Drill, result: DrillResult, locale: Locale) => {
   const [t, texts] = [messages(locale), recoveryTexts(locale)];
   const figure = (name: 'rpo' | 'rto'): string => {
     const ms = result[`${name}Ms`];
@@ -25,12 +25,9 @@ const resultLines = ({ targets, plan }: Drill, result: DrillResult, locale: Loca
       target: formatDuration(targets[name].ms, locale),
     });
   };
-  const state = shownState(result.outcome, result, plan.manual !== undefined);
   return {
     changes: [
-      t('outcome', {
-        outcome: state === 'limited' ? texts('state.limited') : label(locale, 'verdict', state),
-      }),
+      t('outcome', { outcome: label(locale, 'verdict', result.outcome) }),
       figure('rpo'),
       figure('rto'),
     ],

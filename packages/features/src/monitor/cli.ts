@@ -5,7 +5,7 @@ import { printExample } from '@perennial/cli-kit/files/example';
 import { readDocument } from '@perennial/cli-kit/files/read';
 import { t } from '@perennial/cli-kit/language';
 import { requireReason, withReason } from '@perennial/cli-kit/options/reason';
-import { labelled, lines } from '@perennial/cli-kit/output/format';
+import { formatTime, labelled, lines } from '@perennial/cli-kit/output/format';
 import { table } from '@perennial/cli-kit/output/table';
 import {
   availabilityTable,
@@ -117,6 +117,17 @@ export const commands: AddCommands = (program, cli) => {
   ofOne('new-url').action((id, monitor) =>
     cli.print(intake.post(`${path}/token`, { id, monitor }), (saved) => savedTable([saved])),
   );
+  monitor
+    .command('maintenance')
+    .argument('<site>')
+    .requiredOption('--from <time>')
+    .requiredOption('--to <time>')
+    .action((id, body) =>
+      cli.print(
+        intake.post('/v1/sites/{id}/maintenance', { id, body }),
+        ({ from, to }) => `${formatTime(from)} – ${formatTime(to)}`,
+      ),
+    );
   rangeCommand(monitor, 'history')
     .argument('<site>')
     .argument('<id>')

@@ -1,4 +1,5 @@
 import { defineJobs, type JobDeps } from '../background.ts';
+import { settleAvailability } from './actions/settle.ts';
 import { trackSilentAgents } from './actions/silent-agents.ts';
 import { meta } from './meta.ts';
 import { runMonitoring } from './worker/scheduler.ts';
@@ -8,6 +9,6 @@ const sweepSilentAgents = async (deps: JobDeps): Promise<void> => {
 };
 
 export const jobs = defineJobs(meta, {
-  tasks: { sweepSilentAgents },
+  tasks: { sweepSilentAgents, settleAvailability },
   startLoop: runMonitoring,
 });

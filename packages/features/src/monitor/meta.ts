@@ -9,5 +9,6 @@ export const meta = defineFeature({
     // And the status of sites.
     'availability.read': [...readers, 'administrator', 'auditor'],
   },
-  periodicTasks: { sweepSilentAgents: 'protection' },
+  periodicGroups: { 'availability': { everyMs: 15 * 60_000 } },
+  periodicTasks: { sweepSilentAgents: 'protection', settleAvailability: 'availability' },
 });

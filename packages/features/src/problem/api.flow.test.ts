@@ -163,3 +163,32 @@ test('a recurrence reopens the problem at once', async () => {
     checks: [{ result: 'recurred', recurrences: [again] }],
   });
 });
+
+test('three answered tickets with one title propose a problem, whose measure its owner completes', async () => {
+  const answered = async (title) => {
+    t.clock.now += 1_000;
+    const { no } = (await t.post('lei', '/v1/tickets', aBody({ title, impact: 'user', urgency: 'low' })))
+      .json;
+    const { record } = await t.store.tickets.get(t.scope, no);
+    const milestones = { ...record.milestones, answeredAt: t.clock.now };
+    const flush = { workflowId: `ticket/north/${no}`, runId: 'test', events: [], archive: false };
+    await t.store.tickets.flush({ ...flush, record: { ...record, milestones, rev: record.rev + 1 } });
+    await sweep();
+    return (await t.say('ann', 'GET', `/v1/tickets/${no}/problems`)).json.items;
+  };
+  for (const title of ['标签打不出来', '怎么改密码', '回复：标签打不出来'])
+    expect(await answered(title)).toEqual([]);
+  const [{ no, origin }] = await answered('标签打不出来！');
+  expect([origin, (await get('ann', no)).json.incidents.length]).toEqual(['recurring', 3]);
+
+  await step(no, 'accept', { owner: 'li.wei' });
+  await step(no, 'cause', cause);
+  await step(no, 'action', { ...action, what: 'Replace the driver' });
+  const { actions } = (await step(no, 'action', { ...action, what: 'Test the driver', owner: 'ann' })).json;
+  const [others, own] = actions.map((one) => `/v1/improvements/${one.no}`);
+  const update = async (path, body) => (await t.post('ann', path, { reason: 'tested', ...body })).status;
+  expect(await update(others, { state: 'done' })).toBe(403);
+  expect(await update(own, { state: 'dropped' })).toBe(403);
+  expect(await update(own, { state: 'done', dueOn: '2027-01-01' })).toBe(403);
+  expect(await update(own, { state: 'done' })).toBe(200);
+});

@@ -38,6 +38,8 @@ export type Incident = {
   /** Of an alert. */
   fingerprint?: string | undefined;
   majorIncident?: string | undefined;
+  /** An answer resolved it, and triage found no fault. It counts only if its title recurs. */
+  isAnswered?: true;
   level: Level;
   title: string;
   openedAt: number;

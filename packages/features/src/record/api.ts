@@ -1,8 +1,11 @@
 /** The routes of every standard record type. */
+import { may } from '@perennial/domain/access/policy';
+import { DomainError } from '@perennial/domain/errors';
 import { type StandardRecord, type StandardType, statesOf } from '@perennial/domain/record/define';
-import { applyUpdate, isOverdue } from '@perennial/domain/record/lifecycle';
+import { applyUpdate, isOverdue, isOwnedBy } from '@perennial/domain/record/lifecycle';
 import { createBody, fieldsShape, updateBody } from '@perennial/domain/record/schema';
 import { addReadRoutes, findRecord, tagOf, type View } from '@perennial/feature-kit/record/read-routes';
+import { msg } from '@perennial/messages/message';
 import type { App } from '@perennial/service-kit/app';
 import { instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -73,6 +76,7 @@ const addStandardRoutes = (
   route(app, {
     ...shared,
     path: `/v1/${type.path}/:no`,
+    permission: type.permissions.complete ?? type.permissions.write,
     record: `${type.name}/:no`,
     summary: `Update one ${noun}`,
     description: 'When it is closed, `reason` becomes its `outcome`.',
@@ -81,6 +85,10 @@ const addStandardRoutes = (
       const { scope } = c.var;
       const found = await findRecord(records, scope, c.req.param('no') ?? '');
       const change = await readBody();
+      const { state: next, reason: _, ...fields } = change;
+      const isCompletion = next === 'done' && Object.keys(fields).length === 0;
+      if (!may(scope, type.permissions.write) && !(isCompletion && isOwnedBy(type, found, scope.actor.id)))
+        throw new DomainError('auth.forbidden', msg('record.ownOnly', { id: found.no }));
       await checkReferences(store, scope, type, change);
       await records.update(scope, found.no, (old) => applyUpdate(type, old, change, now()));
       const record = await findRecord(records, scope, found.no);

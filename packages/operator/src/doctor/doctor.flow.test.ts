@@ -101,7 +101,7 @@ test('a queue without a worker fails and names the process; with it, all checks 
   void poll(taskQueues.copy);
   const report = await run();
   expect(problems(report)).toEqual({});
-  expect(report.checks).toHaveLength(15);
+  expect(report.checks).toHaveLength(16);
   expect(report.ok).toBe(true);
   expect(JSON.stringify(report)).not.toContain('hunter2');
 });
@@ -114,6 +114,7 @@ test('workers that Temporal still lists fail when they are silent or, locally, d
 
 const needStore = {
   'master-key': 'unknown',
+  'audit': 'unknown',
   'indexes': 'unknown',
   'clock': 'unknown',
   'holidays': 'unknown',
@@ -140,10 +141,15 @@ test.each<[string, Record<string, string>, Record<string, string>, string]>([
   [
     'a wrong master key',
     { PERENNIAL_MASTER_KEY: randomBytes(32).toString('base64') },
-    { 'master-key': 'failed' },
+    { 'master-key': 'failed', 'audit': 'unknown' },
     'original key',
   ],
-  ['no master key', { PERENNIAL_MASTER_KEY: '' }, { 'master-key': 'failed' }, 'is not set'],
+  [
+    'no master key',
+    { PERENNIAL_MASTER_KEY: '' },
+    { 'master-key': 'failed', 'audit': 'unknown' },
+    'is not set',
+  ],
   [
     'a wrong SMTP password',
     { SMTP_URL: healthy.SMTP_URL.replace('hunter2', 'x') },

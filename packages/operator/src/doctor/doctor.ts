@@ -9,6 +9,7 @@ import { checkBucket } from './bucket.ts';
 import { checkDisk, freeBytesAt } from './disk.ts';
 import { type Finding, failed, messageOf, unknown } from './finding.ts';
 import { checkKernel, checkOpenFiles, checkPdf, orOwnKernel } from './host.ts';
+import { checkSealing, checkSettings } from './running.ts';
 import { checkSmtp } from './smtp.ts';
 import {
   checkBackup,
@@ -71,13 +72,18 @@ export const diagnose = async (
       MongoDB: ofStore,
     });
   };
+  const key = after('the store', store, () => checkMasterKey(uri, masterKey));
   const findings: Record<string, Promise<Finding>> = {
     'store': store,
     'temporal': server,
     'workers': after('Temporal', server, () => checkWorkers(temporal, now, local)),
-    'master-key': after('the store', store, () => checkMasterKey(uri, masterKey)),
+    'master-key': key,
+    'audit': after('the master key', key, () =>
+      checkSealing(uri, masterKey, { folder: anchors, uri: env.AUDIT_ANCHORS_URI }),
+    ),
     'indexes': after('the store', store, () => withStore({ uri }, checkIndexes)),
-    'smtp': checkSmtp(env.SMTP_URL || ready?.smtp, env),
+    ...(ready && dir && { settings: Promise.resolve(checkSettings(dir, env)) }),
+    'smtp': checkSmtp(ready?.smtp ?? env.SMTP_URL, env),
     'clock': after('the store', store, () => withStore({ uri }, (opened) => checkClock(opened, now))),
     'holidays': after('the store', store, () => withStore({ uri }, (opened) => checkHolidays(opened, now()))),
     'disk': disk().catch((error: unknown) =>

@@ -13,6 +13,8 @@ import { bareDatabase } from '@perennial/testkit/stack/fresh';
 import { expect, onTestFinished, test } from 'vitest';
 import { backup } from '../backup/backup.ts';
 import { restore } from '../backup/restore.ts';
+import { checkSealing } from '../doctor/running.ts';
+import { locateTarget } from '../target.ts';
 import { rotateKeys } from './rotate.ts';
 import { anInstallation, countOpenedBy, scope, tenant } from './testing/installation.ts';
 
@@ -167,6 +169,10 @@ test.each(['the rotated store', 'an empty store'])(
     renameSync(join(dir, 'in-the-safe'), files.retired);
     const { warnings, auditBehind } = await restore(options);
     expect(auditBehind).toEqual([tenant]);
+    expect(await checkSealing(uri, locateTarget(options).masterKey, { folder: anchors })).toMatchObject({
+      status: 'failed',
+      remedy: expect.stringContaining('perennial audit restored'),
+    });
     expect(warnings).toEqual(uri === first ? [] : [expect.stringContaining('rotate-keys')]);
     expect((await rotateKeys({ ...options, only: uri === first ? 'signing' : undefined })).skipped).toEqual([
       tenant,

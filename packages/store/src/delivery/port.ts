@@ -43,6 +43,7 @@ export type Delivery = Traced & {
     | 'quarterly-report'
     | 'annual-review'
     | 'drill'
+    | 'advisory'
     | 'health-check'
     | 'dashboard'
     | 'assessment'

@@ -2,11 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { verifierText } from '@perennial/domain/audit/note';
 import { isRealVendor } from '@perennial/domain/vendor/scratch';
-import { fileAnchors, memoryAnchors } from '../audit/anchors.ts';
-import { coversAnchor } from '../audit/covers-anchor.ts';
+import { restoredTenants } from '../audit/restored-tenants.ts';
 import { rotateSealKey, sealKey } from '../audit/seal-key.ts';
-import { sealRepository } from '../audit/seal-repository.ts';
-import { sharedAnchors } from '../audit/shared-anchors.ts';
 import { finishRestore } from '../backup/swap.ts';
 import { contextOf, withClient } from '../core/bulk-client.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -21,28 +18,6 @@ export type KeyRotation = {
   signingKeys: { vendor: string; publicKey: string }[];
   /** Vendors whose signing key stays until their restore is acknowledged. */
   skipped: string[];
-};
-
-/** Tenants with an unacknowledged restore. Retiring their key would invalidate the anchor that proves the loss. */
-const restoredTenants = async (
-  context: StoreContext,
-  uri: string,
-  { anchors, ring }: RotationOptions,
-): Promise<string[]> => {
-  const folder = anchors.folder === undefined ? memoryAnchors() : fileAnchors(anchors.folder);
-  const shared = anchors.uri ? sharedAnchors(anchors.uri, uri, folder) : undefined;
-  const seals = sealRepository(context);
-  try {
-    const lost: string[] = [];
-    for (const tenant of (await context.rows.sealKeys.distinct('tenant')).filter(isRealVendor)) {
-      const note = await (shared ?? folder).newest(tenant);
-      if (note !== undefined && !(await coversAnchor(seals, tenant, await seals.key(tenant, ring), note)))
-        lost.push(tenant);
-    }
-    return lost;
-  } finally {
-    await shared?.close();
-  }
 };
 
 /** The id of the interrupted rotation of the signing keys, or of a new one. */

@@ -104,7 +104,7 @@ export const exemptFields: { readonly [name in Collection]?: { fields: readonly 
     why: 'the health, position and lease of a listener',
   },
   monitors: {
-    fields: ['dueAt', 'lease', 'tracker', 'last', 'lastFailure', 'beat'],
+    fields: ['dueAt', 'lease', 'tracker', 'last', 'lastFailure', 'beat', 'usualPath'],
     why: 'its lease and its latest results',
   },
   attachments: {

@@ -115,3 +115,19 @@ test('an escalation is a card, but only an email to somebody who is being paged'
     payload: { card: { acknowledge: `ticket:${subject.id}` } },
   });
 });
+
+test('a finding reaches its group, or else the leads; a migration mails its own', async () => {
+  const lead = { id: 'lei', name: 'lei', roles: ['lead'], contacts: { email: 'lei@x.example' } };
+  await store.registers.put(scope, 'people', [registers.people.parse(lead)], undefined);
+  const readersOf = async (record) => {
+    const finding = { type: 'alert', urgency: 'normal', level: 'P2', requester: { name: 'Perennial' } };
+    const deliveries = await expand({ kind: 'opened', actor: systemActor }, { ...finding, ...record });
+    return deliveries.map(({ recipient }) => recipient);
+  };
+  const routed = (routing) => ({ context: { ...ticket.record.context, routing } });
+  const toAnn = routed({ default: { id: 'wms', members: ['ann'] } });
+  const backup = { run: 'backup-policy', fingerprint: 'backup/plant/1' };
+  expect(await readersOf({ ...backup, ...toAnn })).toEqual(['ann']);
+  expect(await readersOf({ ...backup, ...routed({}) })).toEqual(['lei']);
+  expect(await readersOf({ run: 'M-1', fingerprint: 'migration/M-1/blocked/x', ...toAnn })).toEqual([]);
+});

@@ -17,7 +17,10 @@ import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
 import type { OpenSite } from './at-site.ts';
 import type { Observation } from './observations.ts';
 
-type CheckObservation = Observation & Pick<HealthResult, 'value'> & { isWhole?: boolean };
+type CheckObservation = Observation & Pick<HealthResult, 'value' | 'path'> & { isWhole?: boolean };
+
+/** No check's id has a space. */
+const pathKey = (id: string): string => `path ${id}`;
 
 /** Marks a `before` whose values cover whole results. Earlier releases recorded only a query's first cell. */
 const wholeKey = 'invariants.whole';
@@ -47,7 +50,12 @@ export const runHealthChecks = (
   baseline: Measured,
 ): Promise<CheckObservation[]> =>
   runSequentially(site, checks, (check, waiting) =>
-    checkHealth(check, site.probed, baseline[check.id], waiting),
+    checkHealth(
+      check,
+      site.probed,
+      { value: baseline[check.id], path: baseline[pathKey(check.id)] },
+      waiting,
+    ),
   );
 
 /** Measures each invariant's whole result, and stores its rows. Pass the outcome to `measuredIn`. */
@@ -86,7 +94,9 @@ export const measuredIn = (seen: readonly CheckObservation[]): Measured => {
   const measured: Measured = {};
   for (const { id, value } of seen) if (value !== undefined) measured[id] = value;
   if (seen.some(({ isWhole }) => isWhole)) measured[wholeKey] = 'true';
-  if (bytesOf(measured) <= maxMeasuredBytes) return measured;
+  // A shortened path could not be compared, so paths are kept only if everything fits.
+  const paths = Object.fromEntries(seen.flatMap(({ id, path }) => (path ? [[pathKey(id), path]] : [])));
+  for (const all of [{ ...measured, ...paths }, measured]) if (bytesOf(all) <= maxMeasuredBytes) return all;
   return Object.fromEntries(Object.entries(measured).map(([id, value]) => [id, carriedValue(value)]));
 };
 

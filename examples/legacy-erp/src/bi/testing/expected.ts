@@ -40,6 +40,7 @@ export const expectedMetrics = (t, { from, to, today, product }) => {
   const monthEnds = days.filter((day) => day === to || shift(day, 1).endsWith('-01'));
   const stock = stockOn(to);
   const issues = own(t.stock_ledger).filter(({ document_kind }) => document_kind === 'delivery');
+  const sold = issues.filter((move) => within(inChina(move.occurred_at)));
   const recalls = own(t.mock_recall).filter((one) => one.accounted_at && within(inChina(one.started_at)));
   const steps = [
     ...Map.groupBy(
@@ -90,12 +91,13 @@ export const expectedMetrics = (t, { from, to, today, product }) => {
         !t.lot_hold.some((hold) => hold.lot_no === lot_no && hold.blocked_on <= to),
     ).length,
     'inventory-turns':
-      (sum(
-        issues.filter((move) => within(inChina(move.occurred_at))),
-        (move) => move.quantity * item(move).price,
-      ) /
+      (sum(sold, (move) => move.quantity * item(move).price) /
         (sum(monthEnds, (day) => sum(stockOn(day), (lot) => lot.value)) / monthEnds.length)) *
       (365 / days.length),
+    'sales-amount': sum(sold, (move) => move.quantity * item(move).price),
+    'sales-quantity': sum(sold, (move) => move.quantity),
+    'stock-value': sum(stock, (lot) => lot.value),
+    'stock-quantity': sum(stock, (lot) => lot.value / item(lot).price),
     'stock-accuracy': share(
       own(t.stock_count).filter((one) => within(one.counted_on)),
       (one) => Math.abs(one.counted_quantity - one.book_quantity) * 200 <= one.book_quantity,

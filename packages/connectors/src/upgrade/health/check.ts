@@ -1,15 +1,20 @@
 import { setTimeout as rest } from 'node:timers/promises';
-import { evaluateHealth, type HealthResult, type Measurement } from '@perennial/domain/upgrade/health/rules';
+import {
+  evaluateHealth,
+  type HealthBefore,
+  type HealthResult,
+  type Measurement,
+} from '@perennial/domain/upgrade/health/rules';
 import type { HealthCheck } from '@perennial/domain/upgrade/plan/rules';
 import type { Waiting } from '../ports.ts';
 import { measure } from './measure.ts';
 import type { ProbedSite } from './site.ts';
 
-/** Repeats the measurement until there is a verdict. `before`: the pre-upgrade value. */
+/** Repeats the measurement until there is a verdict. */
 export const checkHealth = async (
   check: HealthCheck,
   site: ProbedSite,
-  before: string | undefined,
+  before: HealthBefore | undefined,
   waiting: Waiting,
 ): Promise<HealthResult & { tookMs: number }> => {
   const from = performance.now();

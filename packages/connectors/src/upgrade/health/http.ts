@@ -10,7 +10,7 @@ import { shownStatuses } from '../../probe/http.ts';
  */
 export const httpMeasurement = (
   { expectStatus, expectText = '' }: Probe & { how: 'http' },
-  { http, tookMs: ms, ...result }: ProbeResult,
+  { http, path, tookMs: ms, ...result }: ProbeResult,
 ): Measurement => {
   const detail = asParam(evidenceIn(result));
   if (!http) throw new CodedError(detail);
@@ -28,5 +28,5 @@ export const httpMeasurement = (
       pass: false,
       ...asEvidence(msg('health.missingText', { evidence, text: expectText })),
     };
-  return { pass: true, value: String(ms), ...asEvidence(evidence) };
+  return { pass: true, value: String(ms), ...(path && { path }), ...asEvidence(evidence) };
 };

@@ -124,12 +124,17 @@ const drill = async ({ store, scope, contract, sign }: Past, openedAt: number): 
       heartbeat: { query: 'SELECT max(at) FROM heartbeat', every: '1m' },
       checks: [{ id: 'lots', name: '批次明细与余额一致', query: 'SELECT count(*) > 0 FROM lot' }],
     });
-  const plan = { ...settings, stanza: 'erp', timeZone: contract.timeZone };
+  const plan = { ...settings, stanza: 'erp', compares: {}, timeZone: contract.timeZone };
   const targets = {
     rpo: { ms: 900_000, source: 'policy' },
     rto: { ms: 14_400_000, source: 'policy' },
   } as const;
-  const facts = { declared: `${openedAt}`, heartbeat: `${openedAt - 52_000}`, repository: 'read-only' };
+  const facts = {
+    declared: `${openedAt}`,
+    heartbeat: `${openedAt - 52_000}`,
+    repository: 'read-only',
+    comparison: 'complete',
+  };
   const steps = stepsOf(plan).map(
     (step, i): DrillStep => ({
       ...step,

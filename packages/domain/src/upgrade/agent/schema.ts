@@ -47,6 +47,7 @@ const answer: z.ZodType<AgentAnswer> = z.strictObject({
     .strictObject({
       value: z.string().optional(),
       pass: z.boolean().optional(),
+      path: z.string().max(300).optional(),
       evidence: output,
       ...evidenceCode,
       exitCode: z.int().optional(),

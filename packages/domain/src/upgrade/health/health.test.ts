@@ -63,13 +63,22 @@ describe('several', () => {
   });
 });
 
+test('a page must end where it did before the upgrade', () => {
+  const endingOn = (path) => evaluateHealth(check({}), [{ ...page(true, '5'), path }], { path: '/orders' });
+  expect(endingOn('/orders')).toMatchObject({ verdict: 'passed', path: '/orders' });
+  expect(endingOn('/login')).toMatchObject({
+    verdict: 'failed',
+    evidence: expect.stringContaining('ended on /login instead of /orders'),
+  });
+});
+
 describe('against the time before the upgrade', () => {
   const speed = check({ count: 3, baseline: { maxIncreasePct: 50, ignoreBelow: 20 } });
   const judge = (before: string | undefined, ...ms: string[]) =>
     evaluateHealth(
       speed,
       ms.map((one) => page(true, one)),
-      before,
+      { value: before },
     )?.verdict;
 
   test('the median counts, one slow answer does not', () => {
@@ -111,7 +120,7 @@ describe('whatever is measured', () => {
   test('without data nothing passes', async () => {
     await fc.assert(
       fc.property(anyCheck, fc.nat(8), fc.option(fc.string()), (one, n, before) => {
-        const result = evaluateHealth(one, Array(n).fill(nothing), before ?? undefined);
+        const result = evaluateHealth(one, Array(n).fill(nothing), { value: before ?? undefined });
         expect(result?.verdict ?? 'inconclusive').toBe('inconclusive');
       }),
       runs,

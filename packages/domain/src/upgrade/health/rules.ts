@@ -13,12 +13,22 @@ export type Measurement = Coded<'evidence'> & {
   value?: string;
   pass?: boolean;
   digest?: ResultDigest;
+  /** Where a page ended, unless an expected text identifies it. */
+  path?: string;
   /** Of a command that failed. */
   exitCode?: number;
 };
 
 /** `value`: the median of numbers, else the last text. A later check, or the same invariant, is compared with it. */
-export type HealthResult = Coded<'evidence'> & { id: string; verdict: Verdict; value?: string };
+export type HealthResult = Coded<'evidence'> & {
+  id: string;
+  verdict: Verdict;
+  value?: string;
+  path?: string;
+};
+
+/** What a check found before the upgrade. */
+export type HealthBefore = { value?: string | undefined; path?: string | undefined };
 
 /** Undefined unless the entire text is a number. */
 export const numberOf = (text: string | undefined): number | undefined => {
@@ -35,10 +45,19 @@ export const medianOf = (numbers: readonly number[]): number | undefined => {
 
 type Evaluation = { verdict: 'passed' | 'failed' | 'inconclusive'; evidence: Text };
 
-const evaluateMeasurement = ({ expect, baseline }: HealthCheck, measured: Measurement): Evaluation => {
-  const { value, pass } = measured;
+const evaluateMeasurement = (
+  { expect, baseline }: HealthCheck,
+  measured: Measurement,
+  usual: string | undefined,
+): Evaluation => {
+  const { value, pass, path } = measured;
   const evidence = evidenceIn(measured);
   if (pass === false) return { verdict: 'failed', evidence };
+  if (path !== undefined && usual !== undefined && path !== usual)
+    return {
+      verdict: 'failed',
+      evidence: msg('health.unclear', { evidence, why: msg('health.otherPath', { path, usual }) }),
+    };
   const unclear = (why: Text): Evaluation => ({
     verdict: 'inconclusive',
     evidence: msg('health.unclear', { evidence, why }),
@@ -98,18 +117,19 @@ const againstBaseline = (
 
 /**
  * Returns the verdict, or undefined if more measurements are needed. Decides early once the failure or inconclusive
- * limit is exceeded. `before` is the check's value before the upgrade.
+ * limit is exceeded.
  */
 export const evaluateHealth = (
   check: HealthCheck,
   measured: readonly Measurement[],
-  before?: string,
+  before: HealthBefore = {},
 ): HealthResult | undefined => {
   const { id, count = 1, failureLimit = 0, inconclusiveLimit = 0 } = check;
-  const judged = measured.map((one) => evaluateMeasurement(check, one));
+  const judged = measured.map((one) => evaluateMeasurement(check, one, before.path));
   const of = (verdict: Evaluation['verdict']) => judged.filter((one) => one.verdict === verdict);
   const [failed, unclear, passed] = [of('failed'), of('inconclusive'), of('passed')];
   const value = typicalOf(measured);
+  const path = measured.findLast((one) => one.path)?.path;
   const result = ({ verdict, evidence }: Evaluation): HealthResult => ({
     id,
     verdict,
@@ -119,12 +139,13 @@ export const evaluateHealth = (
         : evidence,
     ),
     ...(value === undefined ? {} : { value }),
+    ...(path && { path }),
   });
   const [worst, vague, fine] = [failed.at(-1), unclear.at(-1), passed.at(-1)];
   if (worst && failed.length > failureLimit) return result(worst);
   if (vague && unclear.length > inconclusiveLimit) return result(vague);
   if (measured.length < count) return undefined;
-  const compared = fine && againstBaseline(check, value, before);
+  const compared = fine && againstBaseline(check, value, before.value);
   return result(
     compared ?? fine ?? worst ?? vague ?? { verdict: 'inconclusive', evidence: msg('health.notMeasured') },
   );

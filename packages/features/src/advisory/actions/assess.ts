@@ -1,4 +1,4 @@
-/** Matches a vendor's advisories against the SBOMs of the releases at its sites. */
+/** Matches a vendor's advisories against the releases at its sites, and their SBOMs. */
 
 import type { Site } from '@perennial/domain/register/schema';
 import { type ReleaseRef, releaseId } from '@perennial/domain/release/rules';
@@ -8,7 +8,16 @@ import { everyItem } from '@perennial/store/every-item';
 import { systemScope } from '../../protection/actions/ticket.ts';
 import type { Store } from '../../store.ts';
 import { type Vulnerability, vulnerabilitiesOf } from '../rules/exposure.ts';
-import { type Inventory, inventoryOf, type Match, matchesOf, type Verdict, worstOf } from '../rules/match.ts';
+import {
+  type Inventory,
+  inventoryOf,
+  type Match,
+  matchesOf,
+  matchProduct,
+  productOf,
+  type Verdict,
+  worstOf,
+} from '../rules/match.ts';
 
 export type SiteVerdict = { verdict: Verdict; matches: (Match & { release?: string })[] };
 
@@ -40,15 +49,24 @@ export const assess = async (store: Store, { tenant, customer }: Scope): Promise
     if (!inventories.has(releaseId(ref)))
       inventories.set(releaseId(ref), await readInventory(store, scope, ref));
 
-  const compute = (releases: string[], { affected, withdrawn }: Vulnerability): SiteVerdict['matches'] => {
+  const products = new Set(all.flatMap(({ installed = [] }) => installed.map(({ product }) => product)));
+
+  const compute = (
+    releases: readonly ReleaseRef[],
+    { affected, withdrawn }: Vulnerability,
+  ): SiteVerdict['matches'] => {
     if (withdrawn) return [];
     if (releases.length === 0) return [{ verdict: 'unknown', cause: 'noRelease' }];
-    return releases.flatMap((release) => {
-      const inventory = inventories.get(release);
-      const matches: Match[] = inventory
-        ? matchesOf(affected, inventory)
-        : [{ verdict: 'unknown', cause: 'noSbom' }];
-      return matches.map((match) => ({ ...match, release }));
+    const byProduct = Map.groupBy(affected, (entry) => productOf(entry, products));
+    const packages = byProduct.get(undefined) ?? [];
+    const inPackages = (inventory: Inventory | undefined): Match[] => {
+      if (packages.length === 0 && affected.length > 0) return [];
+      return inventory ? matchesOf(packages, inventory) : [{ verdict: 'unknown', cause: 'noSbom' }];
+    };
+    return releases.flatMap((ref) => {
+      const release = releaseId(ref);
+      const own = (byProduct.get(ref.product) ?? []).flatMap((entry) => matchProduct(entry, ref));
+      return [...own, ...inPackages(inventories.get(release))].map((match) => ({ ...match, release }));
     });
   };
   // Most sites have the same releases.
@@ -59,7 +77,7 @@ export const assess = async (store: Store, { tenant, customer }: Scope): Promise
     const key = `${vulnerability.id} ${releases}`;
     let found = known.get(key);
     if (!found) {
-      const matches = compute(releases, vulnerability);
+      const matches = compute(site.installed ?? [], vulnerability);
       found = { verdict: worstOf(matches.map(({ verdict }) => verdict)), matches };
       known.set(key, found);
     }

@@ -8,12 +8,13 @@ import type { UseCaseDeps } from '../../deps.ts';
 import {
   attempt,
   bilingual,
-  openFindingTicket,
+  findingTexts,
   systemScope,
   type Text,
   withLines,
 } from '../../protection/actions/ticket.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 import type { PatchStatus } from '../records.ts';
 import { isNamed, nextExposures, type Vulnerability } from '../rules/exposure.ts';
 import { type Assessment, assess, releasesAt } from './assess.ts';
@@ -68,14 +69,12 @@ const trackTicket = async (
   await save('reported', {
     ticket:
       ticket ??
-      (await openFindingTicket(deps, scope, {
+      (await openFinding(deps, scope, {
         key,
         site: id,
-        source: 'advisories',
+        run: 'advisories',
         level,
-        title,
-        text,
-        lines,
+        ...findingTexts(title, text, lines),
       })),
     reported: open.map(({ advisory }) => advisory),
   });

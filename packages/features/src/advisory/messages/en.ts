@@ -9,6 +9,7 @@ export const errors = {
   'advisory.id': 'Use an OSV id, such as GHSA-xxxx-xxxx-xxxx.',
   'advisory.event': 'An event has exactly one of introduced, fixed, last_affected and limit.',
   'advisory.introduced': 'A range needs an introduced event.',
+  'advisory.affectsNobody': 'Advisory {id} affects no site, so there is nobody to send it to.',
   'advisory.tooMany':
     'A vendor can have at most {max} advisories. Import only those of the packages that you ship.',
 } as const;
@@ -19,6 +20,16 @@ export const help = {
   'advisory import <files>': 'files in OSV format',
   'advisory list': 'list advisories, most urgent first',
   'advisory list --site': 'count only this site',
+  'advisory send': 'mail an advisory to the owners of the customers that it affects',
+  'advisory send <id>': 'advisory ID or alias',
+  'advisory send --note': 'what they should do, added to the mail',
   'advisory show': 'show the verdict and patch deadline for each site',
   'advisory show <id>': 'advisory ID or alias',
+} as const;
+
+export const mail = {
+  'subject': 'Advisory {id} ({severity}) affects your system',
+  'sites': 'Affected:',
+  'fixable': '- {site}: {component} {version}. Fixed in {fixedIn}.',
+  'unfixed': '- {site}: {component} {version}. No fixed version has been named yet.',
 } as const;

@@ -12,6 +12,7 @@ export const errors = {
   'advisory.id': '请填写 OSV 编号，例如 GHSA-xxxx-xxxx-xxxx。',
   'advisory.event': '每个事件只能包含 introduced、fixed、last_affected、limit 中的一项。',
   'advisory.introduced': '版本范围必须包含 introduced 事件。',
+  'advisory.affectsNobody': '公告 {id} 不影响任何站点，无需通知客户。',
   'advisory.tooMany': '每个厂商最多保存 {max} 条安全公告，请只导入所用软件包的公告。',
 } satisfies Translation<typeof en.errors>;
 
@@ -21,6 +22,16 @@ export const help = {
   'advisory import <files>': 'OSV 格式的文件',
   'advisory list': '列出安全公告，最紧急的在前',
   'advisory list --site': '仅统计该站点',
+  'advisory send': '将公告发送给受影响客户的负责人',
+  'advisory send <id>': '公告编号或别名',
+  'advisory send --note': '附在邮件中的处理建议',
   'advisory show': '查看各站点的比对结果和修补期限',
   'advisory show <id>': '公告编号或别名',
 } satisfies Translation<typeof en.help>;
+
+export const mail = {
+  'subject': '安全公告 {id}（{severity}）：贵司系统受到影响',
+  'sites': '受影响的系统：',
+  'fixable': '- {site}：{component} {version}，已在 {fixedIn} 中修复。',
+  'unfixed': '- {site}：{component} {version}，暂未公布修复版本。',
+} satisfies Translation<typeof en.mail>;

@@ -1,5 +1,8 @@
 /** Whether an advisory affects a release. What cannot be decided is unknown, never unaffected. */
+import type { ReleaseRef } from '@perennial/domain/release/rules';
 import type { SbomComponent } from '@perennial/domain/release/sbom/read';
+import { parseVersion } from '@perennial/domain/release/version-order';
+import { compareVersions } from '@perennial/domain/release/versions';
 import type { Affected } from './osv.ts';
 import { type Installed, installedOf, type Named, namedBy, shortName } from './packages.ts';
 import { type Compare, semantic } from './versions.ts';
@@ -149,4 +152,26 @@ export const matchesOf = (affected: readonly Affected[], inventory: Inventory): 
   if (!affected.some((entry) => entry.package)) return [{ verdict: 'unknown', cause: 'noPackage' }];
   const all = affected.flatMap((entry) => matchEntry(entry, inventory));
   return [...new Map(all.map((one) => [`${one.component}@${one.version}/${one.verdict}`, one])).values()];
+};
+
+/** The vendor's product that the entry is about. A package of a public ecosystem only has the same name. */
+export const productOf = (
+  { package: named }: Affected,
+  products: ReadonlySet<string>,
+): string | undefined => {
+  const name = named?.name.toLowerCase() ?? '';
+  return named && products.has(name) && namedBy(named).type === undefined ? name : undefined;
+};
+
+const compareReleases: Compare = (a, b) =>
+  parseVersion(a) && parseVersion(b) ? compareVersions(a, b) : undefined;
+
+/** The vendor's own product needs no SBOM, and its versions are ordered as its releases are. */
+export const matchProduct = (entry: Affected, { product, version }: ReleaseRef): Match[] => {
+  const ranges = entry.ranges.map((one) => (one.type === 'SEMVER' ? { ...one, type: 'ECOSYSTEM' } : one));
+  const verdict = verdictOf(version, { ...entry, ranges }, compareReleases);
+  const found = { component: product, version };
+  if (verdict === 'unaffected') return [];
+  if (verdict === 'unknown') return [{ ...found, verdict, cause: 'incomparable' }];
+  return [{ ...found, verdict, fixedIn: fixOf(version, entry, compareReleases) }];
 };

@@ -1,14 +1,15 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
 import type { UseCaseDeps } from '../../deps.ts';
-import { attempt, bilingual, openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
+import { attempt, bilingual, findingTexts, systemScope } from '../../protection/actions/ticket.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 import type { BackupPolicy } from '../records.ts';
 import { backupStatus } from '../rules/status.ts';
 
 const track = async (deps: UseCaseDeps, policy: BackupPolicy): Promise<void> => {
   const { store } = deps;
   const { tenant, id, ticket, episodes, evidence } = policy;
-  const { state, needsTicket } = backupStatus(policy, deps.now());
+  const { state, needsTicket, staleRepositories = [] } = backupStatus(policy, deps.now());
   if (needsTicket === (ticket !== undefined)) return;
   const scope = systemScope(tenant);
   const site = await store.registers.get(scope, 'sites', id);
@@ -31,13 +32,22 @@ const track = async (deps: UseCaseDeps, policy: BackupPolicy): Promise<void> => 
   }
   const last = evidence?.lastGoodAt === undefined ? '–' : isoIn(site.timeZone)(evidence.lastGoodAt);
   const detail = state === 'failed' ? (evidence?.error ?? evidence?.backups[0]?.detail ?? '') : '';
-  const opened = await openFindingTicket(deps, scope, {
+  const opened = await openFinding(deps, scope, {
     key,
     site: id,
-    source: 'backup-policy',
+    run: 'backup-policy',
     level: 'P2',
-    title: (t) => t('backup.title', { site: site.name }),
-    text: (t) => t('backup.text', { site: site.name, state, last, detail }),
+    ...findingTexts(
+      (t) => t('backup.title', { site: site.name }),
+      (t) =>
+        t('backup.text', {
+          site: site.name,
+          state,
+          last,
+          detail,
+          repositories: staleRepositories.join(', '),
+        }),
+    ),
   });
   await save('breached', { ticket: opened });
 };

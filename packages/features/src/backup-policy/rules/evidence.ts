@@ -3,13 +3,16 @@
 import { invalidField } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
 import type { z } from 'zod';
-import type { pgBackRestInfo, plainReport } from '../model.ts';
-import type { BackupEvidence } from '../records.ts';
+import type { PolicySettings, pgBackRestInfo, plainReport } from '../model.ts';
+import type { BackupEvidence, RepositoryEvidence } from '../records.ts';
 
 export type BackupReport = Pick<BackupEvidence, 'backups' | 'oldestKeptAt' | 'encrypted' | 'error'> & {
   /** `archivedBy`: the end of the backup that wrote this segment, if one did. */
   wal?: { position: string; archivedBy: number | undefined } | undefined;
+  repositories?: (BackupReport & { key: number })[];
 };
+
+type Stanza = z.output<typeof pgBackRestInfo>[number];
 
 /** Hourly backups of more than a quarter, which its report counts. */
 const kept = 2_500;
@@ -28,7 +31,7 @@ export const fromPlain = (report: z.output<typeof plainReport>): BackupReport =>
 };
 
 /** A position sorts as text. It starts with PostgreSQL's major version, because an upgrade resets the timeline. */
-const walOf = ({ archive = [], backup }: z.output<typeof pgBackRestInfo>[number]): BackupReport['wal'] => {
+const walOf = ({ archive = [], backup }: Stanza): BackupReport['wal'] => {
   const position = archive
     .flatMap(({ id, max }) => (max ? `${id.replace(/-.*/, '').replace(/^9\./, '09.')}/${max}` : []))
     .toSorted()
@@ -62,8 +65,40 @@ export const withExitCode = (report: BackupReport, code: number, now: number): B
   return { ...report, backups: [...report.backups, failure] };
 };
 
+/** Of the repositories `repo` together. Old versions of pgBackRest list none, and have one. */
+const reportOf = (stanza: Stanza, repo: Stanza['repo']): BackupReport => {
+  const isInside = ({ database }: Pick<Stanza['backup'][number], 'database'>): boolean =>
+    repo.length === stanza.repo.length || repo.some(({ key }) => key === database?.['repo-key']);
+  const backup = stanza.backup.filter(isInside);
+  const backups = backup.map(({ label, error, timestamp }) => ({
+    id: label,
+    finishedAt: timestamp.stop * 1_000,
+    ok: !error,
+    ...(error && { detail: 'page checksum errors' }),
+  }));
+  const parts = stanza.repo.length > 1 ? repo : [stanza];
+  const errors = parts
+    .filter(({ status }) => status.code !== 0)
+    .map(({ status, ...part }) => {
+      const text = status.message ?? `status ${status.code}`;
+      return 'key' in part ? `repo${part.key}: ${text}` : text;
+    });
+  const ciphers = parts.flatMap(({ cipher }) => cipher ?? []);
+  return {
+    backups,
+    wal: walOf({ ...stanza, backup, archive: stanza.archive?.filter(isInside) }),
+    oldestKeptAt: backups.length === 0 ? undefined : Math.min(...backups.map(({ finishedAt }) => finishedAt)),
+    // `mixed` means that one of the repositories is not encrypted.
+    encrypted: ciphers.length === 0 ? undefined : ciphers.every((one) => one !== 'none' && one !== 'mixed'),
+    error: errors.join('; ').slice(0, 500) || undefined,
+  };
+};
+
 /** @throws DomainError `request.invalid` if it has several stanzas and the policy names none. */
-export const fromPgBackRest = (info: z.output<typeof pgBackRestInfo>, stanza?: string): BackupReport => {
+export const fromPgBackRest = (
+  info: readonly Stanza[],
+  { stanza, repositories }: Pick<PolicySettings, 'stanza' | 'repositories'>,
+): BackupReport => {
   if (stanza === undefined && info.length > 1)
     throw invalidField(
       '',
@@ -72,22 +107,32 @@ export const fromPgBackRest = (info: z.output<typeof pgBackRestInfo>, stanza?: s
     );
   const found = info.find(({ name }) => name === (stanza ?? name));
   if (!found) return { backups: [], error: `missing stanza ${stanza ?? ''}`.trim() };
-  const { backup, cipher, status } = found;
-  const backups = backup.map(({ label, error, timestamp }) => ({
-    id: label,
-    finishedAt: timestamp.stop * 1_000,
-    ok: !error,
-    ...(error && { detail: 'page checksum errors' }),
-  }));
+  const watched = found.repo.filter(({ key }) => repositories?.[key] !== false);
   return {
-    backups,
-    wal: walOf(found),
-    oldestKeptAt: backups.length === 0 ? undefined : Math.min(...backups.map(({ finishedAt }) => finishedAt)),
-    // `mixed` means that one of the repositories is not encrypted.
-    encrypted: cipher === undefined ? undefined : cipher !== 'none' && cipher !== 'mixed',
-    error: status.code === 0 ? undefined : (status.message ?? `status ${status.code}`).slice(0, 500),
+    ...reportOf(found, watched),
+    ...(watched.length > 1 && {
+      repositories: watched.map((one) => ({ key: one.key, ...reportOf(found, [one]) })),
+    }),
   };
 };
+
+const nextRepositories = (
+  old: readonly RepositoryEvidence[] | undefined,
+  { repositories }: BackupReport,
+  now: number,
+): RepositoryEvidence[] | undefined =>
+  repositories?.map((report) => {
+    const { key, backups, oldestKeptAt } = report;
+    const known = old?.find((one) => one.key === key);
+    const good = backups.filter(({ ok }) => ok).map(({ finishedAt }) => finishedAt);
+    return {
+      key,
+      listedAt: known?.listedAt ?? now,
+      lastGoodAt: good.length === 0 ? undefined : Math.max(...good),
+      oldestKeptAt,
+      archive: nextArchive(known?.archive, report, now),
+    };
+  });
 
 /** @throws DomainError `request.invalid` for a backup in the future, which would hide every later gap. */
 export const addEvidence = (
@@ -117,5 +162,8 @@ export const addEvidence = (
     encrypted,
     oldestKeptAt,
     error: report.error ?? error,
+    // A plain report says nothing of them.
+    repositories:
+      isStale || !report.wal ? old?.repositories : nextRepositories(old?.repositories, report, now),
   };
 };

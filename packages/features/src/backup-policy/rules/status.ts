@@ -1,6 +1,6 @@
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { msOf } from '@perennial/domain/contract/duration/parse';
-import type { BackupPolicy } from '../records.ts';
+import type { BackupPolicy, RepositoryEvidence } from '../records.ts';
 
 /** `passedAt`: when the site's last drill that passed ended. */
 export const drillDueAt = ({ settings, openedAt }: BackupPolicy, passedAt = openedAt): number =>
@@ -11,6 +11,7 @@ export const backupProblems = [
   'failed',
   'late',
   'archiveStale',
+  'repositoryStale',
   'notEncrypted',
   'archiveUnknown',
   'encryptionUnknown',
@@ -23,9 +24,22 @@ export type BackupStatus = {
   /** The first problem, which is the worst. */
   state: BackupProblem | 'ok';
   problems: BackupProblem[];
+  staleRepositories?: number[];
   /** When the next good backup must have finished. */
   dueAt: number;
   needsTicket: boolean;
+};
+
+/** A repository that works must not hide one that has stopped, typically the copy off site. */
+const isStale = (
+  { rpo, maxBackupAge = rpo, repositories }: BackupPolicy['settings'],
+  { key, listedAt, lastGoodAt = listedAt, archive }: RepositoryEvidence,
+  now: number,
+): boolean => {
+  const own = repositories?.[key];
+  if (own === false) return false;
+  const hasOldWal = archive && archive.seenAt > Math.max(archive.since, lastGoodAt) + msOf(own ?? rpo);
+  return now > lastGoodAt + msOf(own ?? maxBackupAge) || hasOldWal === true;
 };
 
 export const backupStatus = ({ settings, evidence, openedAt }: BackupPolicy, now: number): BackupStatus => {
@@ -33,7 +47,10 @@ export const backupStatus = ({ settings, evidence, openedAt }: BackupPolicy, now
   const late = now > dueAt;
   if (!evidence || (evidence.backups.length === 0 && evidence.error === undefined))
     return { state: 'noEvidence', problems: ['noEvidence'], dueAt, needsTicket: late };
-  const { backups, error, encrypted, oldestKeptAt, firstAt = now } = evidence;
+  const { backups, error, encrypted, repositories = [], firstAt = now } = evidence;
+  const stale = late ? [] : repositories.filter((one) => isStale(settings, one, now));
+  const kept = repositories.flatMap((one) => (stale.includes(one) ? [] : (one.oldestKeptAt ?? [])));
+  const oldestKeptAt = kept.length > 0 ? Math.min(...kept) : evidence.oldestKeptAt;
   const failed = error !== undefined || backups[0]?.ok === false;
   const keepSince = settings.retentionDays === undefined ? undefined : now - settings.retentionDays * dayMs;
   const rpoMs = msOf(settings.rpo);
@@ -45,6 +62,7 @@ export const backupStatus = ({ settings, evidence, openedAt }: BackupPolicy, now
     failed,
     late,
     archiveStale,
+    repositoryStale: stale.length > 0 && !archiveStale,
     archiveUnknown: archive !== undefined && !archiveStale && now > coveredUntil,
     notEncrypted: settings.encrypted && encrypted === false,
     encryptionUnknown: settings.encrypted && encrypted === undefined,
@@ -53,5 +71,11 @@ export const backupStatus = ({ settings, evidence, openedAt }: BackupPolicy, now
     retentionUnknown: keepSince !== undefined && oldestKeptAt === undefined,
   };
   const problems = backupProblems.filter((problem) => has[problem]);
-  return { state: problems[0] ?? 'ok', problems, dueAt, needsTicket: failed || late || archiveStale };
+  return {
+    state: problems[0] ?? 'ok',
+    problems,
+    ...(has.repositoryStale && { staleRepositories: stale.map(({ key }) => key) }),
+    dueAt,
+    needsTicket: failed || late || archiveStale || stale.length > 0,
+  };
 };

@@ -11,10 +11,11 @@ import type { Session } from '@perennial/store/core/transaction';
 import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { Store } from '../../store.ts';
 import type { DashboardChange, dashboardBody } from '../model.ts';
-import { templates } from '../rules/templates.ts';
+import { mappedMetrics, mappingAt } from '../rules/mapping.ts';
+import { chartsOf } from '../rules/templates.ts';
 import { nextDelivery } from '../rules/timetable.ts';
 import { type Audience, type Dashboard, maySee, type Reader } from '../rules.ts';
-import { findSite, type QueryDeps } from './query.ts';
+import { findSite, mappingsOf, type QueryDeps } from './query.ts';
 import { personAsReader, readerOf } from './readers.ts';
 
 type Deps = Pick<QueryDeps, 'store' | 'now'>;
@@ -87,20 +88,17 @@ const drawing =
 export const createDashboard = async (
   { store, now }: Deps,
   scope: Scope,
-  {
-    template,
-    charts = template ? templates[template] : [],
-    sharing,
-    ...given
-  }: ReturnType<typeof dashboardBody.parse>,
+  { template, charts, sharing, ...given }: ReturnType<typeof dashboardBody.parse>,
   key: string,
 ): Promise<Dashboard> => {
-  const audience = audienceOf(scope, (await findSite(store, scope, given.site)).customer, sharing);
+  const site = await findSite(store, scope, given.site);
+  const audience = audienceOf(scope, site.customer, sharing);
+  const mapped = mappedMetrics(mappingAt(await mappingsOf(store, scope), site)?.file);
   if ((await readerOf(store, scope)).needsNaming) throw new DomainError('auth.forbidden', msg('bi.readOnly'));
   const draft = {
     ...given,
     ...audience,
-    charts,
+    charts: charts ?? (template ? chartsOf(template, mapped) : []),
     key,
     openedAt: now(),
     ...(isHandedOver(audience) && { publishedAt: now() }),

@@ -14,7 +14,7 @@ import { readableMetrics, readerOf } from '../actions/readers.ts';
 import { allSites } from '../actions/save-mapping.ts';
 import { queryBody, resultsQuery, rowsQuery } from '../model.ts';
 import { metricCatalogue } from '../rules/catalogue.ts';
-import { boundMetrics, isConnected, mappingAt } from '../rules/mapping.ts';
+import { isConnected, mappedMetrics, mappingAt } from '../rules/mapping.ts';
 import { resultCells, resultRows } from '../rules/table.ts';
 import { biLimits, type Figure } from '../rules.ts';
 import { biDeps, tag } from './deps.ts';
@@ -75,10 +75,7 @@ export const metricRoutes: Routes = (app, given) => {
         .filter((site) => (customer ?? site.customer) === site.customer)
         .map((site) => {
           const { id, file } = mappingAt(mappings, site) ?? {};
-          const metrics = file
-            ? boundMetrics(file).map((id) => ({ id, dimensions: file.metrics[id]?.dimensions ?? [] }))
-            : [];
-          return { ...site, connected: isConnected(site), mapping: id, metrics };
+          return { ...site, connected: isConnected(site), mapping: id, metrics: mappedMetrics(file) };
         });
       return respond({ items, needsNaming: (await readerOf(store, scope)).needsNaming });
     },

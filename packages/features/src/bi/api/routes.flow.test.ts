@@ -221,7 +221,7 @@ test('an owner who signs in with a mailed code reads every metric', async () => 
     contacts: { email: `${id}@example.com` },
     actor: { id, kind: 'customer', role: 'customer' },
   });
-  expect(await readableMetrics(t.store, signedIn('owen'), 'acme-shanghai')).toHaveLength(15);
+  expect(await readableMetrics(t.store, signedIn('owen'), 'acme-shanghai')).toHaveLength(19);
   expect(await readableMetrics(t.store, signedIn('contact-1'), 'acme-shanghai')).toBeUndefined();
 });
 

@@ -148,6 +148,32 @@ export const texts = {
   'expired-unlocked.denominator': 'Lots in stock',
   'expired-unlocked.day': 'The period’s last day',
 
+  'sales-amount.name': 'Sales amount',
+  'sales-amount.definition':
+    'The value of the goods that were shipped, less returns, in the mapping’s currency.',
+  'sales-amount.numerator': 'Amount',
+  'sales-amount.denominator': 'Lines',
+  'sales-amount.day': 'Shipment',
+
+  'sales-quantity.name': 'Sales quantity',
+  'sales-quantity.definition':
+    'The quantity that was shipped, less returns. Compare it by product, because units differ.',
+  'sales-quantity.numerator': 'Quantity',
+  'sales-quantity.denominator': 'Lines',
+  'sales-quantity.day': 'Shipment',
+
+  'stock-value.name': 'Value of stock',
+  'stock-value.definition': 'The value of the stock on hand, in the mapping’s currency.',
+  'stock-value.numerator': 'Value',
+  'stock-value.denominator': 'Positions',
+  'stock-value.day': 'The period’s last day',
+
+  'stock-quantity.name': 'Stock on hand',
+  'stock-quantity.definition': 'The quantity in stock. Compare it by product, because units differ.',
+  'stock-quantity.numerator': 'Quantity',
+  'stock-quantity.denominator': 'Positions',
+  'stock-quantity.day': 'The period’s last day',
+
   'inventory-turns.name': 'Inventory turns',
   'inventory-turns.definition':
     'Cost of goods sold divided by the mean of the month-end stock values, scaled to a year.',
@@ -242,6 +268,8 @@ export const texts = {
   'unit.percent': '{value}%',
   'unit.hours': '{value} h',
   'unit.count': '{value}',
+  'unit.amount': '{value}',
+  'unit.quantity': '{value}',
   'unit.turns': '{value}×',
 
   'check.sums': 'Sums of {metric}',

@@ -137,6 +137,30 @@ export const texts = {
   'expired-unlocked.denominator': '在库批次',
   'expired-unlocked.day': '期末日',
 
+  'sales-amount.name': '销售额',
+  'sales-amount.definition': '已发货金额减去退货，币种以指标映射为准。',
+  'sales-amount.numerator': '金额',
+  'sales-amount.denominator': '明细行数',
+  'sales-amount.day': '发货日',
+
+  'sales-quantity.name': '销售数量',
+  'sales-quantity.definition': '已发货数量减去退货。各产品的计量单位不同，宜按产品查看。',
+  'sales-quantity.numerator': '数量',
+  'sales-quantity.denominator': '明细行数',
+  'sales-quantity.day': '发货日',
+
+  'stock-value.name': '库存金额',
+  'stock-value.definition': '期末结存金额，币种以指标映射为准。',
+  'stock-value.numerator': '金额',
+  'stock-value.denominator': '库存记录数',
+  'stock-value.day': '期末日',
+
+  'stock-quantity.name': '库存数量',
+  'stock-quantity.definition': '期末结存数量。各产品的计量单位不同，宜按产品查看。',
+  'stock-quantity.numerator': '数量',
+  'stock-quantity.denominator': '库存记录数',
+  'stock-quantity.day': '期末日',
+
   'inventory-turns.name': '库存周转率',
   'inventory-turns.definition': '销售成本除以各月末库存金额的平均值，折算为全年次数。',
   'inventory-turns.numerator': '销售成本',
@@ -221,6 +245,8 @@ export const texts = {
   'unit.percent': '{value}%',
   'unit.hours': '{value} 小时',
   'unit.count': '{value}',
+  'unit.amount': '{value}',
+  'unit.quantity': '{value}',
   'unit.turns': '{value} 次',
 
   'check.sums': '{metric}（汇总）',

@@ -12,6 +12,7 @@ import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import {
   biLimits,
+  type Dimension,
   dimensions,
   type Engine,
   type ErpMetricId,
@@ -82,6 +83,11 @@ export const mappingSchema = closed({
 
 export const boundMetrics = ({ metrics }: MappingFile): ErpMetricId[] =>
   erpMetricIds.filter((id) => metrics[id]);
+
+export const mappedMetrics = (
+  file: MappingFile | undefined,
+): { id: ErpMetricId; dimensions: Dimension[] }[] =>
+  file ? boundMetrics(file).map((id) => ({ id, dimensions: file.metrics[id]?.dimensions ?? [] })) : [];
 
 const queryFault = (file: MappingFile, id: ErpMetricId): FieldFault[] => {
   const path = `/metrics/${id}/sql`;

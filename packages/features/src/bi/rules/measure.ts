@@ -61,7 +61,7 @@ export const measuresOf = (
   rows: readonly Row[],
 ): Measure & Pick<Figure, 'groups' | 'skipped'> => {
   const grouped = Map.groupBy(rows, (row) => row[0] ?? '');
-  const worstFirst = metric.better === 'higher' ? 1 : -1;
+  const worstFirst = metric.better === 'higher' && metric.formula !== 'sum' ? 1 : -1;
   const groups =
     by === 'month'
       ? monthsOf(days).map((part) => ({

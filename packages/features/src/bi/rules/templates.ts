@@ -14,6 +14,9 @@ export type TemplateId = (typeof templateIds)[number];
 
 export const templates: Record<TemplateId, Chart[]> = {
   management: [
+    ...numbers('sales-amount', 'sales-quantity', 'stock-value', 'stock-quantity'),
+    chart('sales-amount', 'column'),
+    chart('sales-amount', 'bar', 'product'),
     ...numbers('customer-otif', 'first-pass-yield', 'inventory-turns', 'complaint-closure'),
     chart('customer-otif', 'line'),
     chart('supplier-otd', 'bar', 'supplier'),
@@ -36,6 +39,21 @@ export const templates: Record<TemplateId, Chart[]> = {
     chart('stock-accuracy', 'line'),
     chart('inventory-turns', 'table', 'warehouse'),
   ],
+};
+
+type Mapped = { id: ErpMetricId; dimensions: readonly Grouping[] };
+
+/** The template's charts that the site's mapping can show. In the default, other mapped metrics take the free places. */
+export const chartsOf = (id: TemplateId, mapped: readonly Mapped[]): Chart[] => {
+  const all = templates[id];
+  const shown = all.filter(({ metric, by }) =>
+    mapped.some(({ id, dimensions }) => id === metric && (by === 'month' || dimensions.includes(by))),
+  );
+  const others =
+    id === 'management' ? mapped.filter(({ id }) => !shown.some(({ metric }) => metric === id)) : [];
+  const charts = [...shown, ...numbers(...others.map(({ id }) => id))].slice(0, all.length);
+  // Each card then says what there is to map.
+  return charts.length > 0 ? charts : all;
 };
 
 export const isTemplate = (id: string): id is TemplateId => Object.hasOwn(templates, id);

@@ -8,8 +8,7 @@ import { msg } from '@perennial/messages/message';
 import { inBothLanguages } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
-import { moduleOf } from '../../ticket/actions/module-of.ts';
-import { openTicket } from '../../ticket/actions/open-ticket.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 import { capacityMessages } from '../messages.ts';
 import { forecast } from '../rules/forecast.ts';
 import { isResize } from '../rules/jumps.ts';
@@ -59,9 +58,6 @@ const openAlarm = async (
   found: Forecast,
 ): Promise<string> => {
   const { id, site, resource, samples, alarms } = series;
-  const fingerprint = `capacity/${id}/${alarms + 1}`;
-  const known = await deps.store.tickets.findByFingerprint(scope, fingerprint);
-  if (known) return known.no;
   const [value = '', limit = ''] = [samples.at(-1)?.value, found.limit].map((one) =>
     formatAmount(resource, one ?? 0),
   );
@@ -71,27 +67,18 @@ const openAlarm = async (
   const state = found.state === 'full' ? 'full' : found.expected === undefined ? 'high' : 'near';
   const percent = Math.floor((100 * (found.peak ?? 0)) / (found.limit ?? Infinity));
   const words = { site, resource, value, limit, date, earliest, latest, percent };
-  const request = {
-    title: inBothLanguages(capacityMessages, ' / ', (t) => t(`alarm.${state}.title`, words)).slice(0, 200),
-    description: inBothLanguages(capacityMessages, '\n\n', (t) => t(`alarm.${state}.text`, words)),
-    type: 'alert' as const,
-    channel: 'alert' as const,
-    impact: 'user' as const,
-    urgency: 'normal' as const,
-    ...(state === 'full' &&
-      ({
-        level: 'P2',
-        levelReason: inBothLanguages(capacityMessages, ' / ', (t) => t('note.full')),
-      } as const)),
-    ...(await moduleOf(deps.store, scope, site)),
-    // `run` leaves out the SLA clocks: the customer has reported nothing.
+  return openFinding(deps, scope, {
+    key: `capacity/${id}/${alarms + 1}`,
     site,
-    requester: { name: 'Perennial' },
-    attachments: [],
-    fingerprint,
     run: id,
-  };
-  return (await openTicket(deps, scope, request, deps.now(), fingerprint)).record.no;
+    requester: { name: 'Perennial' },
+    title: inBothLanguages(capacityMessages, ' / ', (t) => t(`alarm.${state}.title`, words)),
+    description: inBothLanguages(capacityMessages, '\n\n', (t) => t(`alarm.${state}.text`, words)),
+    ...(state === 'full' && {
+      level: 'P2',
+      levelReason: inBothLanguages(capacityMessages, ' / ', (t) => t('note.full')),
+    }),
+  });
 };
 
 const nextAlarm = async (

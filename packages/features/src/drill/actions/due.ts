@@ -6,7 +6,8 @@ import { dateAt } from '@perennial/domain/time/dates';
 import type { BackupPolicy } from '../../backup-policy/records.ts';
 import { drillDueAt } from '../../backup-policy/rules/status.ts';
 import type { UseCaseDeps } from '../../deps.ts';
-import { endFindingTicket, openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
+import { bilingual, findingTexts, systemScope } from '../../protection/actions/ticket.ts';
+import { endFinding, openFinding } from '../../ticket/actions/finding.ts';
 import { requestDrill } from './request.ts';
 
 /** Time for the customer to approve the drill, and for the vendor to repeat one that failed. */
@@ -21,7 +22,13 @@ export const trackDrills = async (deps: UseCaseDeps, policy: BackupPolicy): Prom
     (await store.drills.list(scope, { site: id, limit: 1, ...filter })).items[0];
   const dueAt = drillDueAt(policy, (await newest({ state: 'passed' }))?.endedAt);
   const fingerprint = `drill-overdue/${id}`;
-  if (now() < dueAt) return endFindingTicket(deps, scope, fingerprint, (t) => t('drill.notDue'));
+  if (now() < dueAt)
+    return endFinding(
+      deps,
+      scope,
+      fingerprint,
+      bilingual((t) => t('drill.notDue')),
+    );
   const site = await store.registers.get(scope, 'sites', id);
   if (!site || !(await store.contracts.inForce(scope, customer, now(), id))) return;
 
@@ -34,14 +41,16 @@ export const trackDrills = async (deps: UseCaseDeps, policy: BackupPolicy): Prom
     });
   if (lines.length === 0 && now() < dueAt + graceMs) return;
   const words = { site: site.name, date: dateAt(site.timeZone, dueAt) };
-  await openFindingTicket(deps, scope, {
+  await openFinding(deps, scope, {
     key: `${fingerprint}/${dueAt}`,
     fingerprint,
     site: id,
-    source: 'backup-policy',
+    run: 'backup-policy',
     level: 'P3',
-    lines,
-    title: (t) => t('drill.overdueTitle', words),
-    text: (t) => t('drill.overdueText', words),
+    ...findingTexts(
+      (t) => t('drill.overdueTitle', words),
+      (t) => t('drill.overdueText', words),
+      lines,
+    ),
   });
 };

@@ -5,14 +5,15 @@ import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import type { UseCaseDeps } from '../../deps.ts';
 import { draftOf } from '../../protection/actions/signature.ts';
-import { openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
+import { findingTexts, systemScope } from '../../protection/actions/ticket.ts';
 import { recovery as en } from '../../protection/messages/en.ts';
 import { recovery as zhCN } from '../../protection/messages/zh-CN.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 import { type Drill, type DrillReport, drill as type } from '../records.ts';
 import { reportApproval } from '../rules/approvals.ts';
 import { stepsOf } from '../rules/checks.ts';
 import { manualResult } from '../rules/manual.ts';
-import { resultOf, shownState } from '../rules.ts';
+import { resultOf } from '../rules.ts';
 import { drillReportSummary } from '../summary.ts';
 
 const ended = (old: Drill, now: number): Drill => {
@@ -50,7 +51,6 @@ export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> =
   if (drill?.report && drill.result) {
     const { no, siteName: site, report, steps } = drill;
     const { outcome, findings } = drill.result;
-    const shown = shownState(outcome, drill.result, drill.plan.manual !== undefined);
     const wanted = reportApproval(drill, report.hash);
     const hash = report.hash.slice(0, 12);
     await requestSignature(
@@ -59,24 +59,25 @@ export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> =
       draftOf(
         { ...wanted, summary: drillReportSummary(drill, drill.result) },
         `${site} · ${no}`,
-        (t) =>
-          t(drill.plan.manual ? 'drill.reportManual' : 'drill.report', { no, site, outcome: shown, hash }),
+        (t) => t(drill.plan.manual ? 'drill.reportManual' : 'drill.report', { no, site, outcome, hash }),
         now(),
       ),
       { idempotency: 'hash' },
     );
     if (outcome !== 'passed' && drill.ticket === undefined) {
-      const ticket = await openFindingTicket(deps, scope, {
+      const ticket = await openFinding(deps, scope, {
         key: `drill/${no}`,
         site: drill.site,
-        source: no,
+        run: no,
         level: outcome === 'failed' ? 'P2' : 'P3',
-        title: (t) => t('drill.title', { no }),
-        text: (t) => t('drill.text', { site }),
-        lines: [
-          ...findings.map((finding) => `${zhCN[`finding.${finding}`]} / ${en[`finding.${finding}`]}`),
-          ...steps.filter((step) => step.outcome !== 'passed').map(({ id, detail }) => `${id}: ${detail}`),
-        ],
+        ...findingTexts(
+          (t) => t('drill.title', { no }),
+          (t) => t('drill.text', { site }),
+          [
+            ...findings.map((finding) => `${zhCN[`finding.${finding}`]} / ${en[`finding.${finding}`]}`),
+            ...steps.filter((step) => step.outcome !== 'passed').map(({ id, detail }) => `${id}: ${detail}`),
+          ],
+        ),
       });
       await store.drills.update(scope, no, (old) => ({
         record: { ...old, ticket },

@@ -15,7 +15,7 @@ import { coverageOfSite } from '../../site-test/queries/coverage.ts';
 import type { Drill, DrillPlan } from '../records.ts';
 import { drillChecks } from '../rules/checks.ts';
 import type { ManualDrill } from '../rules/manual.ts';
-import { planOf, withoutComparison, withoutIncludes } from '../rules/plan.ts';
+import { planOf } from '../rules/plan.ts';
 import type { Target, Targets } from '../rules.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
@@ -77,15 +77,9 @@ export const requestDrill = (deps: Deps, scope: Scope, site: Site, metering: Met
     );
     if (!wanted) throw invalidField('/site', 'noSettings', msg('drill.noSettings', { site: site.id }));
     const signed = await store.checkSets.signed(scope.tenant, site.id);
-    const candidates = [
-      wanted,
-      withoutComparison(wanted),
-      ...(settings.drill?.configInclude ? [] : [withoutIncludes(wanted)]),
-    ];
-    const plan =
-      signed && candidates.find((one) => drillChecks(one).every((check) => isInSet(signed.content, check)));
-    if (!plan) throw invalidField('/site', 'notSigned', msg('drill.notSigned', { site: site.id }));
-    return plan;
+    if (!signed || !drillChecks(wanted).every((check) => isInSet(signed.content, check)))
+      throw invalidField('/site', 'notSigned', msg('drill.notSigned', { site: site.id }));
+    return wanted;
   });
 
 /** It counts once the customer's owner has confirmed it. @throws DomainError `request.invalid`, EntitlementsRefused */

@@ -36,10 +36,10 @@ test('a report says what the drill did not cover', () => {
 });
 
 test.each([
-  ['complete', 'Passed', 'The copy has the site’s tables'],
-  ['partial', 'Passed with limits', 'Not confirmed: database erp_002; a,b,c,d,e (+2).'],
-  [undefined, 'Passed with limits', 'was not compared with the site'],
-])('a drill whose comparison is %s is “%s”', (comparison, status, limit) => {
+  ['complete', 'The copy has the site’s tables'],
+  ['partial', 'Not confirmed: database erp_002; a,b,c,d,e (+2).'],
+  [undefined, 'was not compared with the site'],
+])('the report of a drill whose comparison is %s says “%s”', (comparison, limit) => {
   const detail = `Newer than the backup (1): erp.log
 Not compared, because it could not be read at the site (1): database erp_002
 Not part of this backup (7): a,b,c,d,e`;
@@ -51,6 +51,5 @@ Not part of this backup (7): a,b,c,d,e`;
     result: { ...report.result, comparison },
   };
   const document = drillDocument(drill, '', [], 'en', noLetterhead);
-  expect(document.status.text).toBe(status);
   expect(JSON.stringify(document)).toContain(limit);
 });

@@ -10,11 +10,10 @@ import { signaturesSection, signedItemOf } from '@perennial/report-layout/page/s
 import { recoveryTexts } from '../../protection/messages.ts';
 import type { DrillReport } from '../records.ts';
 import { comparisonText } from '../rules/comparison-text.ts';
-import { type Outcome, shownState } from '../rules.ts';
+import type { Outcome } from '../rules.ts';
 
-const tones: Record<Outcome | 'limited', Tone> = {
+const tones: Record<Outcome, Tone> = {
   passed: 'good',
-  limited: 'open',
   failed: 'bad',
   inconclusive: 'open',
 };
@@ -32,7 +31,7 @@ export const drillDocument = (
     at === undefined ? '–' : formatInstant(at, plan.timeZone);
   const duration = (ms: number | undefined): string =>
     ms === undefined ? t('notMeasured') : formatDuration(Math.ceil(ms / 1_000) * 1_000, lang);
-  const stateOf = (outcome: keyof typeof tones): Rich => ({
+  const stateOf = (outcome: Outcome): Rich => ({
     text: t(`state.${outcome}`),
     tone: tones[outcome],
   });
@@ -67,7 +66,7 @@ export const drillDocument = (
     no,
     kind: marked(t('report.kind')),
     title: siteName,
-    status: stateOf(shownState(result.outcome, result, plan.manual !== undefined)),
+    status: stateOf(result.outcome),
     facts: [
       [t('report.customer'), nameOf('customer', report.customer)],
       [t('backup'), { text: result.backup ?? '–', code: true }],

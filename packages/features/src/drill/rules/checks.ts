@@ -7,7 +7,10 @@ import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import type { DrillPlan, DumpPlan, PgBackRestPlan, ScriptedPlan } from '../records.ts';
 import { cleanUp, type DrillPhase, type DrillStep, type PlannedStep } from '../rules.ts';
 import { dumpBody } from './dump-shell.ts';
+import { siteBodies } from './pgbackrest-site.ts';
 import { bodies, prepareWithIncludes, remove } from './shell.ts';
+
+const patternsOf = (patterns: string | string[] = []): string => [patterns].flat().join('\n');
 
 export const stepsOf = (plan: DrillPlan): PlannedStep[] => {
   if (plan.manual) return [];
@@ -17,9 +20,10 @@ export const stepsOf = (plan: DrillPlan): PlannedStep[] => {
     step('prepare'),
     step('restore'),
     ...(plan.restore ? [] : [step('recover')]),
+    ...(!plan.restore && patternsOf(plan.attachments) ? [step('attachments')] : []),
     step('heartbeat'),
     ...plan.checks.map(({ id, name }) => ({ ...step('check'), id: `check/${id}`, name })),
-    ...(plan.restore && plan.compares ? [step('compare')] : []),
+    ...(plan.compares ? [step('compare')] : []),
     step(cleanUp),
   ];
 };
@@ -53,7 +57,20 @@ const exportRemove = (text: string): string[] => [
 ];
 
 const pgBackRestParts = (plan: PgBackRestPlan, phase: DrillPhase): ScriptParts => {
-  if (phase === 'compare') throw new TypeError('A pgBackRest drill has no comparison');
+  if (phase === 'attachments' || phase === 'compare')
+    return {
+      shell: 'bash',
+      variables: {
+        KIND: 'pgbackrest',
+        ATTACHMENTS: patternsOf(plan.attachments),
+        SCRATCH: plan.scratch,
+        BIN: plan.binaries,
+        DATABASE: plan.database,
+        SUPERUSER: plan.superuser,
+      },
+      setUp: ['export SITE_FOLDER="$PWD"'],
+      body: siteBodies[phase],
+    };
   const includes = phase === 'prepare' && plan.configInclude !== undefined;
   return {
     shell: 'sh',
@@ -76,7 +93,7 @@ const sourceVariables = ({ restore, site }: DumpPlan, phase: DrillPhase): Script
   if (phase === 'compare') return { KIND: restore.kind };
   if (restore.kind === 'script') return phase === 'restore' ? { SCRIPT: restore.run } : {};
   if (restore.kind === 'built-in') return { FILES: restore.folder ?? '', SITE: site };
-  return { FILES: restore.files, ATTACHMENTS: [restore.attachments ?? []].flat().join('\n') };
+  return { FILES: restore.files, ATTACHMENTS: patternsOf(restore.attachments) };
 };
 
 const dumpParts = (plan: DumpPlan, phase: DrillPhase): ScriptParts => ({
@@ -140,7 +157,7 @@ const expressionOf = (pattern: string): string => `^${pattern.split('*').map(esc
 
 /** The list is split to fit the inputs. Its last line tells the script that it is whole. */
 export const inputsOf = (plan: ScriptedPlan, { phase }: PlannedStep, no: string): string[] => {
-  if (phase !== 'compare' || !plan.restore) return [no];
+  if (phase !== 'compare') return [no];
   const lines = Object.entries(plan.compares ?? {}).flatMap(([kind, names]) =>
     names.map((name) => `${kind} ${kind.startsWith('volatile') ? expressionOf(name) : name}`),
   );

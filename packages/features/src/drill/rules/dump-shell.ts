@@ -10,7 +10,7 @@ import type { DrillPhase } from '../rules.ts';
 import { compareBody } from './compare-shell.ts';
 import { findFolder, lock, verdicts, watchdog } from './shell.ts';
 
-const start = bash`
+export const start = bash`
 set -o pipefail
 fail() { echo "$*" >&2; exit 1; }
 db=$(cat "$dir/database" 2>/dev/null)`;
@@ -59,7 +59,7 @@ for program in flock setsid timeout tar $programs; do
   command -v "$program" >/dev/null || cannot "$program is not installed. Set binaries if it is in another folder."
 done`;
 
-const declare = bash`
+export const declare = bash`
 [ -s declared ] || date +%s%3N >declared || cannot "$SCRATCH is full."
 echo "declared=$(cat declared)"
 # Sets "found" to the newest match of a pattern.
@@ -77,6 +77,15 @@ newest() {
 }
 repository=read-only`;
 
+export const findArchives = bash`
+: >archives
+while IFS= read -r pattern; do
+  [ -n "$pattern" ] || continue
+  newest "$pattern"
+  echo "$found" >>archives
+  date -r "$found" +%s%3N >>files-taken
+done <<<"$ATTACHMENTS"`;
+
 const fromFiles = {
   prepare: bash`
 newest "$FILES"
@@ -85,13 +94,7 @@ backup=$found
 date -r "$backup" +%s%3N >taken
 stated=$(dumped_at "$backup")
 [ -z "$stated" ] || date -d "$stated" +%s%3N >>taken
-: >archives
-while IFS= read -r pattern; do
-  [ -n "$pattern" ] || continue
-  newest "$pattern"
-  echo "$found" >>archives
-  date -r "$found" +%s%3N >>files-taken
-done <<<"$ATTACHMENTS"
+${findArchives}
 db=\${DATABASE:-$(database_in "$backup")}`,
   restore: 'load_dump "$backup"',
 };
@@ -193,6 +196,7 @@ export const dumpBody = (plan: DumpPlan, phase: DrillPhase): string[] => {
       return [...common, guard, watchdog, lock, engine.inspect, declare, source.prepare, prepared];
     case 'restore':
     case 'recover':
+    case 'attachments':
       return [
         ...common,
         lock,

@@ -6,7 +6,7 @@ import { policyShape } from '../../backup-policy/model.ts';
 import { missingSettings } from '../../backup-policy/rules/drill-settings.ts';
 import { productFile } from '../../product/model.ts';
 import { drillChecks } from './checks.ts';
-import { planOf, withoutComparison, withoutIncludes } from './plan.ts';
+import { planOf } from './plan.ts';
 
 const site = { id: 'plant', timeZone: 'UTC' };
 const checks = [{ id: 'lots', name: 'Lots', query: 'SELECT true' }];
@@ -20,7 +20,11 @@ test('the pgBackRest scripts that customers have signed are unchanged', () => {
     heartbeat: { query: 'SELECT now()', every: '1m' },
     checks,
   };
-  const scripts = drillChecks(withoutIncludes(planOf(policy(drill, 'erp'), site)));
+  const scripts = drillChecks({
+    ...planOf(policy(drill, 'erp'), site),
+    configInclude: undefined,
+    compares: undefined,
+  });
   expect(hash('sha256', JSON.stringify(scripts))).toBe(
     '1f72208cfd43ab4b790be336a588975a1ebc36f504d6b9844f0cf1681093b9a7',
   );
@@ -32,7 +36,7 @@ test('the dump scripts that customers have signed are unchanged', () => {
     { kind: 'built-in', engine: 'postgresql' },
     { kind: 'mysqldump', files: '*.sql' },
     { kind: 'script', run: 'true' },
-  ].map((restore) => drillChecks(withoutComparison(planOf(policy({ restore }), site))));
+  ].map((restore) => drillChecks({ ...planOf(policy({ restore }), site), compares: undefined }));
   expect(hash('sha256', JSON.stringify(scripts))).toBe(
     '9cac10b719c2fa5e1f26fb44f1d021890002482827edd286b34566188839a046',
   );

@@ -16,20 +16,20 @@ export const planOf = (
   if (!drill) return undefined;
   const { restore, ...settings } = withDefaults(drill, stanza, product);
   const { binaries, database, heartbeat, checks, config, configInclude } = settings;
+  const compares = {
+    databases,
+    files,
+    excludedLinks,
+    folders: product?.folders ?? [],
+    volatileTables: product?.volatile?.tables ?? [],
+    volatileFiles: product?.volatile?.files ?? [],
+  };
   if (restore) {
     const named =
       'files' in restore
         ? ({ pg_dump: 'postgresql', mysqldump: 'mysql' } as const)[restore.kind]
         : restore.engine;
     const engine = named ?? (product && dataOf(product)?.engine) ?? 'postgresql';
-    const compares = {
-      databases,
-      files,
-      excludedLinks,
-      folders: product?.folders ?? [],
-      volatileTables: product?.volatile?.tables ?? [],
-      volatileFiles: product?.volatile?.files ?? [],
-    };
     return { ...settings, compares, restore, engine, checks: checks ?? [], site: id, timeZone };
   }
   if (stanza === undefined || !binaries || !database || !heartbeat || !checks) return undefined;
@@ -37,6 +37,7 @@ export const planOf = (
     config === '/etc/pgbackrest.conf' ? '/etc/pgbackrest/conf.d' : config.replace(/[^/]+$/, 'conf.d');
   return {
     ...settings,
+    compares,
     binaries,
     database,
     heartbeat,
@@ -45,14 +46,4 @@ export const planOf = (
     timeZone,
     configInclude: configInclude ?? besideConfig,
   };
-};
-
-/** The same drill with the scripts of releases that read no included files. Customers' signatures of those stay valid. */
-export const withoutIncludes = ({ configInclude: _, ...plan }: ScriptedPlan): ScriptedPlan => plan;
-
-/** The same drill with the scripts of releases that did not compare the copy with the site. */
-export const withoutComparison = (plan: ScriptedPlan): ScriptedPlan => {
-  if (!plan.restore) return plan;
-  const { compares: _, ...earlier } = plan;
-  return earlier;
 };

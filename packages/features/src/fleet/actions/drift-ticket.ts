@@ -1,11 +1,11 @@
 /** The ticket of a site that does not have the planned version. */
+
 import type { Drift } from '@perennial/domain/fleet/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { DriftTicket } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
-import { moduleOf } from '../../ticket/actions/module-of.ts';
-import { openTicket } from '../../ticket/actions/open-ticket.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 
 const words = ({
   site,
@@ -40,25 +40,15 @@ export const openDriftTicket = async (
   time: number,
 ): Promise<string> => {
   const fingerprint = keyOf(drift);
-  const known = await deps.store.tickets.findByFingerprint(scope, fingerprint);
-  if (known) return known.no;
   const { site, planned } = drift;
   const { name = site } = (await deps.store.registers.get(scope, 'sites', site)) ?? {};
-  const request = {
-    ...words({ ...drift, site: name }),
-    type: 'alert' as const,
-    impact: 'user' as const,
-    urgency: 'normal' as const,
-    channel: 'alert' as const,
-    ...(await moduleOf(deps.store, scope, site)),
-    site,
-    requester: { name: planned.plan },
-    attachments: [],
+  return openFinding(deps, scope, {
+    key: `${fingerprint}/${time}`,
     fingerprint,
+    site,
     run: planned.plan,
-  };
-  const { record } = await openTicket(deps, scope, request, deps.now(), `${fingerprint}/${time}`);
-  return record.no;
+    ...words({ ...drift, site: name }),
+  });
 };
 
 export const endDriftTicket = (deps: UseCaseDeps, scope: Scope, drift: DriftTicket): Promise<void> => {

@@ -8,8 +8,7 @@ import { msg } from '@perennial/messages/message';
 import { inBothLanguages } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
 import { findPerson, nameOf } from '../../people/actions/name-of.ts';
-import { moduleOf } from '../../ticket/actions/module-of.ts';
-import { openTicket } from '../../ticket/actions/open-ticket.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import type { ActionRequest } from '../model.ts';
 import type { FindingAction, HealthCheck } from '../rules.ts';
@@ -55,26 +54,15 @@ export const actOnFinding = async (
   if (kind === 'tuning' && beforeMs === undefined)
     throw invalidField('/beforeMs', 'required', msg('healthCheck.noResponseTime', { site }));
 
-  const asTicket = async (): Promise<string> => {
-    const fingerprint = `health-check/${no}/${site}/${id}`;
-    const known = await store.tickets.findByFingerprint(scope, fingerprint);
-    if (known) return known.no;
-    const ticket = {
-      type: 'alert' as const,
-      channel: 'alert' as const,
-      impact: 'user' as const,
-      urgency: 'normal' as const,
-      title: title.slice(0, 200),
-      description: finding,
+  const asTicket = async (): Promise<string> =>
+    openFinding(deps, scope, {
+      key: `health-check/${no}/${site}/${id}`,
       site,
-      attachments: [],
-      fingerprint,
       run: no,
-      ...(await moduleOf(store, scope, site)),
+      title,
+      description: finding,
       requester: { name: await nameOf(store, scope, scope.actor.id) },
-    };
-    return (await openTicket(deps, scope, ticket, now(), fingerprint)).record.no;
-  };
+    });
   const asImprovement = async (): Promise<string> => {
     if (!(await findPerson(store, scope, owner)))
       throw invalidField('/owner', 'unknown', msg('person.notFound', { person: owner }));

@@ -1,38 +1,23 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import { shorten } from '@perennial/domain/text/rules';
 import type { IssueTask } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
-import { moduleOf } from '../../ticket/actions/module-of.ts';
-import { openTicket } from '../../ticket/actions/open-ticket.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 
-/** Returns the open ticket with the issue's fingerprint, or opens one, as for an alert. */
-export const openIssue = async (deps: UseCaseDeps, scope: Scope, task: IssueTask): Promise<string> => {
+export const openIssue = (deps: UseCaseDeps, scope: Scope, task: IssueTask): Promise<string> => {
   const { no, site, issue, time } = task;
   const fingerprint = `migration/${no}/${issue.kind}/${issue.about}`;
-  const known = await deps.store.tickets.findByFingerprint(scope, fingerprint);
-  if (known) return known.no;
-  const { record } = await openTicket(
-    deps,
-    scope,
-    {
-      type: issue.kind === 'requirement' ? 'request' : 'alert',
-      title: shorten(issue.title, 200),
-      description: issue.description,
-      ...(await moduleOf(deps.store, scope, site)),
-      site,
-      impact: issue.urgent ? 'site' : 'module',
-      urgency: issue.urgent ? 'high' : 'normal',
-      channel: 'alert',
-      requester: { name: no },
-      attachments: [],
-      fingerprint,
-      run: no,
-    },
-    deps.now(),
-    `${fingerprint}/${time}`,
-  );
-  return record.no;
+  return openFinding(deps, scope, {
+    key: `${fingerprint}/${time}`,
+    fingerprint,
+    site,
+    run: no,
+    type: issue.kind === 'requirement' ? 'request' : 'alert',
+    title: issue.title,
+    description: issue.description,
+    impact: issue.urgent ? 'site' : 'module',
+    urgency: issue.urgent ? 'high' : 'normal',
+  });
 };
 
 /** A requirement's ticket stays open until those who asked for it have confirmed it. */

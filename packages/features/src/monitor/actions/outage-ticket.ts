@@ -13,9 +13,8 @@ import { everyItem } from '@perennial/store/every-item';
 import type { UseCaseDeps } from '../../deps.ts';
 import { isOver } from '../../ticket/actions/end-system-ticket.ts';
 import { envelopeOf } from '../../ticket/actions/envelope.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
-import { moduleOf } from '../../ticket/actions/module-of.ts';
-import { openTicket } from '../../ticket/actions/open-ticket.ts';
 import { siteHistory } from '../../ticket/queries/site-history.ts';
 import { outageTexts } from './outage-text.ts';
 
@@ -65,18 +64,16 @@ const open = async (context: Context, outage: Outage, key: string): Promise<stri
   ]);
   const changes = all.filter(({ at }) => at > outage.from - recentMs);
   const { impact, urgency } = priorityOf(outage.level, []);
-  const request = {
+  return openFinding(deps, scope, {
     ...texts.ticket(changes, watched),
+    key,
     site: site.id,
-    ...(await moduleOf(store, scope, site.id, settings?.module)),
+    module: settings?.module,
     impact,
     urgency,
     level: outage.level,
-    attachments: [],
-    ...(watched && { class: 'interface' as const }),
-  };
-  return (await openTicket(deps, scope, { ...request, type: 'alert', channel: 'alert' }, deps.now(), key))
-    .record.no;
+    ...(watched && { class: 'interface' }),
+  });
 };
 
 /** Changes `outage`, and stores it. */

@@ -41,7 +41,7 @@ export const recordAgentResults = async (
     const found = byCheck.get(checkIdOf(monitor.id));
     if (!found || monitor.settings.probe.how === 'heartbeat') continue;
     const hours = await hoursOf(store, monitor);
-    recordings.push({ ...monitor, results: found.map((one) => judge(monitor.settings, one, hours)) });
+    recordings.push({ ...monitor, results: found.map((one) => judge(monitor, one, hours)) });
   }
   if (recordings.length === 0) return;
   // The recovery may be in the next batch, and then nobody is to be paged.

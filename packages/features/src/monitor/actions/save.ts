@@ -47,7 +47,7 @@ const tryMonitor = async (
   if (needsSignature(site, { probe })) return { needsSignature: true as const };
   if (!tryCheck) return {};
   const found = await tryCheck({ tenant, site: site.id, check: { id: checkIdOf(id), probe } });
-  const trial = judge(settings, found, await hoursOf(store, { tenant, settings }));
+  const trial = judge({ settings }, found, await hoursOf(store, { tenant, settings }));
   if (trial.verdict === 'unknown')
     throw invalidField('/probe', 'refused', msg('monitor.refused', { id, evidence: trial.evidence }));
   return { trial };

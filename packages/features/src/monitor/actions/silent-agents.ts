@@ -1,12 +1,9 @@
 /** A site whose agent is silent is unknown, not down. Somebody must still find out why nothing is watching it. */
+
 import { isoIn } from '@perennial/domain/calendar/iso';
 import type { UseCaseDeps } from '../../deps.ts';
-import {
-  attempt,
-  endFindingTicket,
-  openFindingTicket,
-  systemScope,
-} from '../../protection/actions/ticket.ts';
+import { attempt, bilingual, findingTexts, systemScope } from '../../protection/actions/ticket.ts';
+import { endFinding, openFinding } from '../../ticket/actions/finding.ts';
 
 const patienceMs = 10 * 60_000;
 
@@ -20,7 +17,12 @@ export const trackSilentAgents = async (deps: UseCaseDeps, tenant: string): Prom
       const fingerprint = `agent-silent/${id}`;
       const heardAt = seenAt ?? createdAt;
       if (now - heardAt < patienceMs)
-        return endFindingTicket(deps, scope, fingerprint, (t) => t('agent.back', { id }));
+        return endFinding(
+          deps,
+          scope,
+          fingerprint,
+          bilingual((t) => t('agent.back', { id })),
+        );
       const site = await store.registers.get(scope, 'sites', siteId);
       if (site?.checkAgent !== id || now - listeningSince < patienceMs) return;
       const monitors = await store.monitors.list(tenant, [siteId]);
@@ -31,14 +33,16 @@ export const trackSilentAgents = async (deps: UseCaseDeps, tenant: string): Prom
       });
       if (maintenanceAt(site, true).length > 0) return;
       const words = { id, site: site.name, since: isoIn(site.timeZone)(heardAt) };
-      await openFindingTicket(deps, scope, {
+      await openFinding(deps, scope, {
         key: `${fingerprint}/${heardAt}`,
         fingerprint,
         site: siteId,
-        source: 'monitoring',
+        run: 'monitoring',
         level: 'P2',
-        title: (t) => t('agent.title', words),
-        text: (t) => t('agent.text', words),
+        ...findingTexts(
+          (t) => t('agent.title', words),
+          (t) => t('agent.text', words),
+        ),
       });
     });
 };

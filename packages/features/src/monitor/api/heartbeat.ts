@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { closed } from '@perennial/domain/input/closed';
 import { msg } from '@perennial/messages/message';
 import { parseJson } from '@perennial/service-kit/body';
 import { limitRefused } from '@perennial/service-kit/rate-limit';
@@ -15,11 +16,14 @@ export const heartbeatRoute: Routes = (app, { store }) => {
     path: '/hooks/heartbeat/:token',
     permission: { public: 'the URL holds the secret token of the monitor' },
     summary: 'Report that a job has run',
-    description: 'The body may be empty.',
+    description:
+      'The body may be empty. A query is refused, so that a failure reported there is not taken for a success.',
     tag,
+    query: closed({}),
     body: beatBody,
     response: z.object({}),
-    handle: async (c, { respond }) => {
+    handle: async (c, { readQuery, respond }) => {
+      readQuery();
       // Any content type: `curl -d` calls JSON a form.
       const beat = parseJson(beatBody, (await c.req.text()).trim() || '{}');
       if (!(await store.monitors.beat(c.req.param('token'), { ...beat, at: c.var.receivedAt })))

@@ -218,7 +218,10 @@ test.each([
 });
 
 test('failures beside a working database are separate tickets, with evidence, changes and a diagnosis', async () => {
-  const { play, tickets, site } = await aSite({ ...stack, b: { ...stack.b, level: 'P3' } });
+  const { play, tickets, site } = await aSite({
+    ...stack,
+    b: { ...stack.b, level: 'P3', availability: false },
+  });
   const rows = [{ id: `c-${site}`, site, what: 'Patched nginx', at: iso(morning - minute), by: 'li.wei' }];
   await world.as('lead', 'PUT', '/v1/registers/changes', { body: { rows } });
   await play({ db: '....', a: '.xxx', b: '.xxx' });
@@ -226,6 +229,54 @@ test('failures beside a working database are separate tickets, with evidence, ch
   expect(opened.map(({ level }) => level).sort()).toEqual(['P1', 'P3']);
   for (const part of ['ECONNREFUSED', 'Patched nginx', '服务可能已停止', '仍然正常：Database'])
     expect(opened[0].description).toContain(part);
+});
+
+test('monitors that find the same site down share a ticket, and the downtime counts once', async () => {
+  const { play, tickets, availability } = await aSite({ web, login: { ...web, name: 'Login' } });
+  await play({ web: '.xxx', login: '..xx' });
+  await play({ web: '.xxxx', login: '..xxx' });
+  const [ticket, ...others] = await tickets();
+  expect(others).toEqual([]);
+  expect(commandsTo(ticket)).toMatchObject([{ body: { text: expect.stringContaining('Login') } }]);
+  await play({ web: '.xxxx...', login: '..xxxx..' });
+  expect(await availability(7)).toMatchObject({ downMs: 5 * minute });
+});
+
+test('a page that comes to end on another path is down, until its probe is changed', async () => {
+  const { resultsOf, record, put, site } = await aSite({ web });
+  const endingOn = async (paths) => {
+    world.clock.now = morning + paths.length * minute;
+    await record(resultsOf('web', '.'.repeat(paths.length)).map((one, i) => ({ ...one, path: paths[i] })));
+    return (await world.store.monitors.list('north', [site]))[0].last;
+  };
+  expect(await endingOn(['/orders'])).toMatchObject({ verdict: 'up' });
+  await put('web', { ...web, name: 'Renamed' });
+  expect(await endingOn(['/orders', '/login'])).toMatchObject({
+    verdict: 'down',
+    evidence: expect.stringContaining('ended on /login instead of /orders'),
+  });
+  await put('web', { ...web, probe: { how: 'http', url: 'site:/login' } });
+  expect(await endingOn(['/login', '/login', '/login'])).toMatchObject({ verdict: 'up' });
+});
+
+test('an engineer plans one maintenance window, but not in the past', async () => {
+  const { play, tickets, site } = await aSite({ web });
+  const grant = { role: 'engineer', name: 'engineer', expiresAt: morning + 60 * minute };
+  const headers = {
+    authorization: `Bearer ${(await world.store.keys.create(world.scopeOf('lead'), grant)).secret}`,
+  };
+  const plan = async (from, to) => {
+    const body = { from: iso(morning + from * minute), to: iso(morning + to * minute) };
+    return (await world.as(undefined, 'POST', `/v1/sites/${site}/maintenance`, { body, headers })).status;
+  };
+  expect([await plan(-9, -1), await plan(6, 1), await plan(1, 6), await plan(1, 6)]).toEqual([
+    422, 422, 200, 200,
+  ]);
+  expect(
+    (await world.store.registers.get(world.scopeOf('lead'), 'sites', site)).maintenance.extra,
+  ).toHaveLength(1);
+  await play({ web: '.xxxxx' });
+  expect(await tickets()).toEqual([]);
 });
 
 test('a worker that dies after opening the ticket neither loses nor doubles it', async () => {
@@ -365,6 +416,8 @@ test('a heartbeat URL works until it is replaced', async () => {
   const beat = async (url, raw?) =>
     (await world.as(undefined, 'POST', new URL(url).pathname, { raw })).status;
   expect([await beat(heartbeatUrl), await beat(heartbeatUrl, '{"value":"x"}')]).toEqual([200, 422]);
+  const inQuery = await world.as(undefined, 'POST', `${new URL(heartbeatUrl).pathname}?status=down`);
+  expect(inQuery).toMatchObject({ status: 422, text: expect.stringContaining('status') });
   const replaced = (await world.as('lead', 'POST', `/v1/sites/${site}/monitors/job/token`)).json.heartbeatUrl;
   expect([await beat(heartbeatUrl), await beat(replaced)]).toEqual([401, 200]);
 });

@@ -1,4 +1,5 @@
 export const errors = {
+  'monitor.maintenancePast': 'This time is over. Maintenance excuses only the time after it was planned.',
   'monitor.notFound': 'Site {site} has no monitor {id}.',
   'monitor.templateNotFound': 'Monitor template {id} does not exist.',
   'monitor.refused': 'Monitor {id} was tried and cannot be used: {evidence}',
@@ -22,6 +23,10 @@ export const errors = {
 } as const;
 
 export const help = {
+  'monitor maintenance': 'plan one maintenance window at a site',
+  'monitor maintenance <site>': 'site ID',
+  'monitor maintenance --from': 'start, such as 2026-03-07T20:00:00+08:00',
+  'monitor maintenance --to': 'end',
   'monitor': 'monitors, site status and availability',
   'monitor <site>': 'site ID',
   'monitor <id>': 'monitor ID',
@@ -88,6 +93,11 @@ export const pages = {
   'daysAgo': '30 days ago',
   'today': 'Today',
   'outageSince': 'Failing since {at}: {monitors}',
+  'planMaintenance': 'Plan maintenance',
+  'planMaintenanceIntro':
+    'In this time no ticket opens, downtime does not count, and a signed upgrade may run. Agree on it with the customer first.',
+  'maintenanceFrom': 'Start',
+  'maintenanceTo': 'End',
   'nextMaintenance': 'Maintenance: {from} to {to}',
   'noSites': 'No site is monitored yet',
   'noSitesHow': 'A site appears here once it has a monitor.',
@@ -123,6 +133,8 @@ export const pages = {
   'urlHint': 'site:/path is below the site’s own URL.',
   'expectStatus': 'Expected status',
   'expectText': 'Expected text',
+  'ca': 'CA certificate',
+  'caHint': 'As PEM. Only for a site that has its own certificate authority.',
   'host': 'Host',
   'hostHint': '"site" is the host of the site’s URL.',
   'port': 'Port',

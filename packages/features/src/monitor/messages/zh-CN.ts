@@ -2,6 +2,7 @@ import type { Translation } from '@perennial/messages/translate';
 import type * as en from './en.ts';
 
 export const errors = {
+  'monitor.maintenancePast': '该时段已经过去。维护窗口只对登记之后的时间生效。',
   'monitor.notFound': '站点 {site} 没有监控项 {id}。',
   'monitor.templateNotFound': '监控模板 {id} 不存在。',
   'monitor.refused': '监控项 {id} 试运行未通过：{evidence}',
@@ -23,6 +24,10 @@ export const errors = {
 } satisfies Translation<typeof en.errors>;
 
 export const help = {
+  'monitor maintenance': '为站点安排一次维护',
+  'monitor maintenance <site>': '站点标识',
+  'monitor maintenance --from': '开始时间，例如 2026-03-07T20:00:00+08:00',
+  'monitor maintenance --to': '结束时间',
   'monitor': '监控项、站点状态与可用率',
   'monitor <site>': '站点标识',
   'monitor <id>': '监控项标识',
@@ -86,6 +91,11 @@ export const pages = {
   'daysAgo': '30 天前',
   'today': '今天',
   'outageSince': '自 {at} 起故障：{monitors}',
+  'planMaintenance': '安排维护',
+  'planMaintenanceIntro':
+    '维护期间不创建工单、不计停机时间，已签署的升级也可能在此期间执行。请先与客户商定。',
+  'maintenanceFrom': '开始时间',
+  'maintenanceTo': '结束时间',
   'nextMaintenance': '维护窗口：{from} 至 {to}',
   'noSites': '尚无受监控的站点',
   'noSitesHow': '为站点添加监控项后，这里会显示其状态。',
@@ -119,6 +129,8 @@ export const pages = {
   'urlHint': 'site:/路径 表示站点自身 URL 下的路径。',
   'expectStatus': '预期状态码',
   'expectText': '预期文本',
+  'ca': 'CA 证书',
+  'caHint': 'PEM 格式，仅在站点使用自建 CA 时填写。',
   'host': '主机',
   'hostHint': '填写 site 表示站点 URL 的主机。',
   'port': '端口',

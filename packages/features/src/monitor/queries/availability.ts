@@ -2,7 +2,6 @@
 
 import type { StateInterval } from '@perennial/domain/availability/rules';
 import type { Contract } from '@perennial/domain/contract/rules';
-import { isConclusive } from '@perennial/domain/coverage/rules';
 import type { Span } from '@perennial/domain/freeze/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
@@ -15,8 +14,8 @@ import {
   availabilityOf,
   clip,
   lengthOf,
-  overrunOf,
   siteIntervals,
+  verdictOf,
   without,
 } from '../rules/intervals.ts';
 import { contractIn, contractSpan } from '../rules/target.ts';
@@ -35,7 +34,7 @@ export type SiteAvailability = Availability & {
   intervals: StateInterval[];
   contract?: string;
   target?: number;
-  /** Absent without a target, or if too little was measured to say. */
+  /** Absent without a target, or if the time that was not measured decides. */
   met?: boolean;
 };
 
@@ -60,12 +59,6 @@ const contractsAt = async (
       one.version === 1 ? one : ((await contracts.versionAt(scope, one.id, at)) ?? one),
     ),
   );
-};
-
-/** A measured outage misses the target whatever the coverage, but meeting it takes a conclusive figure. */
-const verdictOf = (figures: Availability, target: number): { met?: boolean } => {
-  if (overrunOf(figures, target) > 0) return { met: false };
-  return isConclusive(figures.coverage) ? { met: true } : {};
 };
 
 /**

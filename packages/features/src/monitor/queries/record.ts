@@ -68,7 +68,10 @@ const add = async (
   row: MonitorRow,
   results: MonitorResult[],
   writes: Writes,
-): Promise<{ set: Pick<MonitorRow, 'tracker' | 'last' | 'lastFailure'>; reviewFrom?: number }> => {
+): Promise<{
+  set: Pick<MonitorRow, 'tracker' | 'last' | 'lastFailure' | 'usualPath'>;
+  reviewFrom?: number;
+}> => {
   const { _id, tenant, settings, tracker: old = untracked } = row;
   const [first] = results;
   if (!first) return { set: {} };
@@ -122,12 +125,14 @@ const add = async (
   const lastFailure = inOrder([...(row.lastFailure ? [row.lastFailure] : []), ...results]).findLast(
     ({ verdict }) => verdict === 'down',
   );
+  // An agent may still deliver results of the former probe.
+  const usualPath = row.usualPath ?? results.find(({ at, path }) => path && at >= row.savedAt)?.path;
   const needsReview =
     isChanged ||
     old.flapping !== tracker.flapping ||
     (row.last?.verdict === 'down' && last.verdict !== 'down');
   return {
-    set: { tracker, last, ...(lastFailure && { lastFailure }) },
+    set: { tracker, last, ...(lastFailure && { lastFailure }), ...(usualPath && { usualPath }) },
     ...(needsReview && { reviewFrom: Math.min(first.at, changes[0]?.at ?? first.at) }),
   };
 };

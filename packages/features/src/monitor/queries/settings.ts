@@ -117,6 +117,8 @@ export const monitorSettings = ({ rows, transact, now }: StoreContext) => ({
           ...(before?.last && { last: before.last }),
           ...(before?.lastFailure && { lastFailure: before.lastFailure }),
           ...(before?.beat && { beat: before.beat }),
+          ...(before?.usualPath &&
+            !changes.some(({ path }) => path === '/probe') && { usualPath: before.usualPath }),
           ...(template && { template }),
           ...(tokenHash && { tokenHash }),
           ...(runs && { dueAt: at }),

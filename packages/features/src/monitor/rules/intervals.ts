@@ -145,6 +145,14 @@ export const availabilityOf = (
 export const overrunOf = ({ upMs, degradedMs, downMs }: Availability, target: number): number =>
   Math.ceil(downMs - ((upMs + degradedMs + downMs) * (100_000 - Math.round(target * 1_000))) / 100_000);
 
+/** A measured outage misses the target whatever the coverage, but it is met only if it would be with all other time down. */
+export const verdictOf = (figures: Availability, target: number): { met?: boolean } => {
+  if (overrunOf(figures, target) > 0) return { met: false };
+  const { measured, whole } = figures.coverage;
+  const atWorst = { ...figures, downMs: figures.downMs + whole - measured };
+  return measured > 0 && overrunOf(atWorst, target) <= 0 ? { met: true } : {};
+};
+
 /** The parts of `spans` that lie outside all of `gaps`. */
 export const without = <S extends Span>(spans: readonly S[], gaps: readonly Span[]): S[] =>
   gaps.reduce<S[]>(

@@ -11,9 +11,10 @@ import type {
 import type { BusinessHours } from '@perennial/domain/calendar/rules';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import { shorten } from '@perennial/domain/text/rules';
+import { msg } from '@perennial/messages/message';
 import { needsValue } from '../model.ts';
 
-export type Found = Pick<ProbeResult, 'at' | 'tookMs' | 'outcome' | 'value' | 'evidence'>;
+export type Found = Pick<ProbeResult, 'at' | 'tookMs' | 'outcome' | 'value' | 'path' | 'evidence'>;
 
 /** The comparison that crosses the threshold, in symbols, which read the same in every language. */
 const crossing = ({ above, below, slowerThanMs }: Threshold = {}, tookMs: number, value?: number) => {
@@ -35,18 +36,26 @@ const measured = ({ interface: watched }: MonitorSettings, { at, value }: Found,
 };
 
 /** `hours`: the calendar of an interface monitor. While it is closed, the worst verdict is `degraded`. */
-export const judge = (settings: MonitorSettings, found: Found, hours: BusinessHours): MonitorResult => {
-  const { at, outcome } = found;
+export const judge = (
+  { settings, usualPath }: Pick<Monitor, 'settings' | 'usualPath'>,
+  found: Found,
+  hours: BusinessHours,
+): MonitorResult => {
+  const { at, outcome, path } = found;
   const [tookMs, value] = [Math.round(found.tookMs), measured(settings, found, hours)];
   const result = (verdict: Verdict, why?: string): MonitorResult => ({
     at,
     tookMs,
     verdict,
     ...(value !== undefined && { value }),
+    ...(path !== undefined && { path }),
     evidence: shorten(found.evidence, 500) + (why ? ` (${why})` : ''),
   });
   if (outcome === 'refused') return result('unknown');
-  const down = crossing(settings.down, tookMs, value);
+  const isElsewhere = path !== undefined && usualPath !== undefined && path !== usualPath;
+  const down = isElsewhere
+    ? msg('health.otherPath', { path, usual: usualPath }).message
+    : crossing(settings.down, tookMs, value);
   if (outcome === 'failed' || down) return result(hours.isOpen(at) ? 'down' : 'degraded', down);
   if (value === undefined && needsValue(settings)) return result('unknown', 'the result is not a number');
   const degraded = crossing(settings.degraded, tookMs, value);

@@ -104,7 +104,12 @@ export const planOutages = (situation: Situation): { outages: Outage[]; againInM
     const isRelated = (outage: Outage): boolean =>
       monitors
         .filter(({ id }) => outage.monitors.includes(id))
-        .some((member) => [member, ...ancestorsOf(monitors, member)].some(({ id }) => ids.includes(id)));
+        .some(
+          (member) =>
+            // Both say that the site is down.
+            (member.settings.availability && monitor.settings.availability) ||
+            [member, ...ancestorsOf(monitors, member)].some(({ id }) => ids.includes(id)),
+        );
     const outage =
       overlapping.find((one) => one.monitors.includes(monitor.id)) ?? overlapping.find(isRelated);
     if (outage) {

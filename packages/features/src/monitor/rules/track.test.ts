@@ -81,7 +81,8 @@ test('an interface is judged in business time, and is never down while the offic
       interface: { id: 'mes', measure },
       down: { above: 7_200 },
     });
-    return judge(settings, { at, tookMs: 1, outcome: 'ok', value, evidence: '' }, office).verdict;
+    return judge({ settings: settings }, { at, tookMs: 1, outcome: 'ok', value, evidence: '' }, office)
+      .verdict;
   };
   // The last success was on Friday at 17:00.
   expect(verdictOf('last-success', start + hour, 65 * 3_600)).toBe('up');

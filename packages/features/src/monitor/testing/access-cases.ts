@@ -38,6 +38,7 @@ export const tenancyRows = [
   row(`DELETE ${one}`, 403, 404),
   row(`POST ${one}/token`, 403, 404),
   row('POST /v1/sites/:id/monitors', 403, 404, { template: 'acme-erp' }),
+  row('POST /v1/sites/:id/maintenance', 403, 404, {}),
   row('GET /v1/monitor-templates', 403, 200),
   row('DELETE /v1/monitor-templates/:id', 403, 404),
   row('PUT /v1/monitor-templates/:id', 403, 422, {}),
@@ -67,5 +68,6 @@ export const reasons = {
   'DELETE /v1/monitor-templates/:id': change(...ofTemplate),
   'POST /v1/sites/:id/monitors': { none: 'the template is the reason, and its change has one' },
   [`POST ${one}/token`]: { none: 'it only replaces a secret' },
+  'POST /v1/sites/:id/maintenance': { none: 'it only adds a window, which is recorded as the reason' },
   'POST /hooks/heartbeat/:token': { none: 'a report of a job' },
 };

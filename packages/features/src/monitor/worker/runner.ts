@@ -39,7 +39,7 @@ export const monitorRunner = ({ store, connectors, now, logger }: RunnerDeps) =>
       const result = await runSiteCheck(connectors, of, { id: checkIdOf(id), probe }, { signal });
       found = unlessOwnFault(`${tenant}/${site.customer}`, probe, { ...result, at });
     }
-    return judge(settings, found, hours);
+    return judge(monitor, found, hours);
   };
 
   /** Whether the monitors that a failed one depends on work decides what its ticket is about. */

@@ -4,7 +4,6 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { poll } from '@perennial/service-kit/poll';
 import type { UseCaseDeps } from '../../deps.ts';
 import { reviewSite } from '../actions/review.ts';
-import { settleAvailability } from '../actions/settle.ts';
 import type { Review } from '../queries/reviews.ts';
 import { monitorRunner, type RunnerDeps } from './runner.ts';
 
@@ -57,14 +56,9 @@ export const runMonitoring = (deps: UseCaseDeps & RunnerDeps): { stop: () => Pro
     intervalMs: reviewsEveryMs,
     onError: warn('read which sites need a review'),
   });
-  const credits = poll({
-    work: () => settleAvailability(deps).then(() => false),
-    intervalMs: 15 * 60_000,
-    onError: warn('judge availability'),
-  });
   return {
     async stop() {
-      await Promise.all([probes.stop(), reviews.stop(), credits.stop()]);
+      await Promise.all([probes.stop(), reviews.stop()]);
       // A hanging probe is left to the end of its lease.
       await Promise.race([
         Promise.all([runner.idle(), ...reviewing]),

@@ -13,7 +13,9 @@ const fields = [
   'site',
   'module',
   'sources',
+  'type',
   'class',
+  'milestones.answeredAt',
   'fingerprint',
   'majorIncident',
   'level',
@@ -41,14 +43,6 @@ export const problemReads = ({ rows }: StoreContext) => {
         'record.type': { $in: ['incident', 'alert'] },
         'record.run': { $exists: false },
         'record.imported': { $exists: false },
-        // It was no fault if an answer resolved it and triage found none.
-        '$nor': [
-          {
-            'record.type': 'incident',
-            'record.milestones.answeredAt': { $exists: true },
-            'record.class': { $exists: false },
-          },
-        ],
       }),
 
     /** As their tickets are now: triage may have changed a module or class since they were linked. */

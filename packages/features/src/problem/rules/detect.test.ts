@@ -3,6 +3,7 @@ import { doubtOf, proposalsOf, recurrencesOf } from './detect.ts';
 
 const incident = (no, over = {}) => ({
   no,
+  title: no,
   customer: 'acme',
   site: 'plant',
   module: 'inventory',

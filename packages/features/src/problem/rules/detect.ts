@@ -9,6 +9,15 @@ const faultKey = ({ site, module, class: of, fingerprint }: Incident): string | 
   return site === unknownPlace || module === unknownPlace ? undefined : of && `${site}/${module}/${of}`;
 };
 
+/** Tickets that nobody has classified are the same fault if they have the same title. */
+const titleKey = ({ customer, site, module, title }: Incident): string => {
+  const words = title
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/^((re|fwd?|回复|答复|转发) ?: ?)+/, '');
+  return `${customer}/${site}/${module}/${words.replace(/[^\p{L}\p{N}]/gu, '')}`;
+};
+
 export type Proposal = Pick<Problem, 'origin' | 'key'> & {
   incidents: Incident[];
   /** A problem that is about this fault already. */
@@ -45,8 +54,11 @@ export const proposalsOf = (recent: readonly Incident[], known: readonly Problem
   };
   for (const [key, group] of Map.groupBy(free, faultKey))
     if (key) propose('recurring', group, (one) => faultKey(one) === key, recurring.count);
+  const unclassified = free.filter((one) => !faultKey(one));
+  for (const [key, group] of Map.groupBy(unclassified, titleKey))
+    propose('recurring', group, (one) => titleKey(one) === key, recurring.count);
   // The P1 tickets of one major incident have one cause.
-  const critical = free.filter((one) => one.level === 'P1' && !taken.has(one));
+  const critical = free.filter((one) => one.level === 'P1' && !one.isAnswered && !taken.has(one));
   for (const [key, group] of Map.groupBy(critical, (one) => one.majorIncident ?? one.no))
     propose('p1', group, (one) => one.majorIncident === key, 1);
   return proposals;
@@ -59,11 +71,14 @@ export const recurrencesOf = (
   since: readonly Incident[],
 ): Incident[] => {
   const keys = new Set(linked.flatMap((one) => faultKey(one) ?? []));
+  const titles = new Set(linked.map(titleKey));
   return since.filter(
     (one) =>
       one.openedAt >= (observation?.from ?? Infinity) &&
       !excluded.includes(one.no) &&
-      (keys.has(faultKey(one) ?? '') || linked.some(({ no }) => no === one.no)),
+      (keys.has(faultKey(one) ?? '') ||
+        (!faultKey(one) && titles.has(titleKey(one))) ||
+        linked.some(({ no }) => no === one.no)),
   );
 };
 
@@ -81,6 +96,7 @@ export const doubtOf = (
 ): EffectCheck['reason'] => {
   if (!underContract) return 'noContract';
   const mayBeTheSame = (one: Incident): boolean =>
+    !one.isAnswered &&
     !excluded.includes(one.no) &&
     linked.some(
       (own) =>

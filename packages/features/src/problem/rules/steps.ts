@@ -17,10 +17,13 @@ import {
 export type IncidentSource = Omit<Incident, 'contract'> & { contract: { id: string } } & Pick<
     TicketRecord,
     'sources'
-  >;
+  > &
+  Partial<Pick<TicketRecord, 'type' | 'milestones'>>;
 
 export const incidentOf = (ticket: IncidentSource): Incident => {
   const { no, customer, contract, fingerprint, majorIncident, level, title, openedAt } = ticket;
+  const isAnswered =
+    ticket.type === 'incident' && !ticket.class && ticket.milestones?.answeredAt !== undefined;
   return {
     no,
     customer,
@@ -33,6 +36,7 @@ export const incidentOf = (ticket: IncidentSource): Incident => {
     openedAt,
     contract: contract.id,
     class: ticket.class,
+    ...(isAnswered && { isAnswered }),
   };
 };
 

@@ -27,6 +27,7 @@ export const recovery = {
   'backups.failed': 'Failed',
   'backups.late': 'Late',
   'backups.archiveStale': 'WAL archiving stalled',
+  'backups.repositoryStale': 'Repository {repositories} is behind',
   'backups.archiveUnknown': 'WAL archive not reported recently',
   'backups.notEncrypted': 'Not encrypted',
   'backups.encryptionUnknown': 'Encryption unknown',
@@ -123,6 +124,7 @@ export const recovery = {
   'phase.prepare': 'Check access and declare the failure',
   'phase.restore': 'Restore the backup',
   'phase.recover': 'Replay WAL in an isolated server',
+  'phase.attachments': 'Restore the attachments',
   'phase.heartbeat': 'Measure the recovery point',
   'phase.check': 'Data check',
   'phase.compare': 'Compare the copy with the site',
@@ -130,7 +132,6 @@ export const recovery = {
   'state.awaitingApproval': 'Awaiting approval',
   'state.running': 'Running',
   'state.passed': 'Passed',
-  'state.limited': 'Passed with limits',
   'state.failed': 'Failed',
   'state.inconclusive': 'Inconclusive',
   'state.cancelled': 'Cancelled',
@@ -138,6 +139,8 @@ export const recovery = {
   'finding.rpoMissed': 'More data would have been lost than the RPO allows.',
   'finding.rtoMissed': 'The recovery took longer than the RTO allows.',
   'finding.incomplete': 'A step could not run, so the drill proves nothing about the backup.',
+  'finding.unconfirmed':
+    'The backup has not been shown to be complete. To pass, the drill must be able to read the site’s database and folders, and restore every attachment and configuration file. Declare what needs no backup as volatile in the product file.',
   'finding.clockAhead':
     'The newest heartbeat is later than the assumed failure. Check the clocks and the time zone.',
   'finding.notCleanedUp': 'The site did not confirm that the copy was deleted. Check the scratch folder.',
@@ -235,6 +238,17 @@ export const security = {
   'advisory': 'Advisory',
   'advisory.all': 'All advisories',
   'advisory.import': 'Import advisories',
+  'advisory.write': 'Write an advisory',
+  'advisory.product': 'Product',
+  'advisory.from': 'First affected version',
+  'advisory.fromHint': 'Leave empty for all earlier versions.',
+  'advisory.fixed': 'First fixed version',
+  'advisory.fixedHint': 'Leave empty if there is none yet.',
+  'advisory.send': 'Notify customers',
+  'advisory.sendHint': 'The owners of these sites get a mail about their own: {names}.',
+  'advisory.note': 'What they should do',
+  'advisory.sent': 'Sent to the owners of {names}.',
+  'advisory.unreachable': 'Not sent to {names}: no owner has an email address.',
   'advisory.file': 'OSV file (JSON)',
   'advisory.imported': '{added} added, {updated} updated, {unchanged} unchanged.',
   'advisory.none': 'No advisories yet',
@@ -271,7 +285,7 @@ export const security = {
 export const mail = {
   'backup.title': 'Backups of {site} need attention',
   'backup.text':
-    '{state, select, failed {The last backup of {site} failed.} late {{site} has no good backup within the time that its policy allows.} archiveStale {{site} has archived no WAL for longer than its RPO. Check archive_command and archive_timeout.} other {{site} has sent no evidence of a backup.}} Last good backup: {last}. {detail}',
+    '{state, select, failed {The last backup of {site} failed.} late {{site} has no good backup within the time that its policy allows.} archiveStale {{site} has archived no WAL for longer than its RPO. Check archive_command and archive_timeout.} repositoryStale {Repository {repositories} of {site} has no recent backup or WAL. If it is written less often on purpose, set its interval in the policy’s repositories.} other {{site} has sent no evidence of a backup.}} Last good backup: {last}. {detail}',
   'backup.recovered': '{site} has a good backup again.',
   'drill.title': 'Drill {no} did not pass',
   'drill.text':
@@ -279,7 +293,7 @@ export const mail = {
   'drill.approve':
     'I allow the vendor to restore the newest backup of site {site} to the scratch folder {scratch}, check the copy and delete it (drill {no}).',
   'drill.report':
-    'I have reviewed the report of drill {no} at site {site} ({hash}). The drill {outcome, select, passed {passed} limited {passed, but did not confirm that the backup is complete} failed {failed} other {was inconclusive}}.',
+    'I have reviewed the report of drill {no} at site {site} ({hash}). The drill {outcome, select, passed {passed} failed {failed} other {was inconclusive}}.',
   'drill.confirmManual':
     'I confirm that the manual drill {no} at site {site} took place as recorded. It counts once towards the contract.',
   'drill.reportManual':

@@ -85,6 +85,7 @@ export const tenancyRows = [
   row('GET /v1/advisories', 403, 200),
   row('GET /v1/advisories/:id', 403, 404),
   row('POST /v1/advisories', 403, 200, []),
+  row('POST /v1/advisories/:id/send', 403, 404, {}),
 ];
 
 let turns = 0;
@@ -119,5 +120,6 @@ export const reasons = {
   'POST /v1/sites/:id/security-reviews': makes,
   'POST /v1/sites/:id/security-incidents': makes,
   'POST /v1/security-reviews/:no/decisions': { none: 'the decisions take effect by a signature' },
+  'POST /v1/advisories/:id/send': { none: 'it only sends mail' },
   'POST /v1/advisories': { none: 'it stores what the advisory’s publisher says' },
 };

@@ -11,7 +11,8 @@ import type { Wanted } from '@perennial/store/approval/find';
 import { registeredName } from '@perennial/store/register/name';
 import type { UseCaseDeps } from '../../deps.ts';
 import { draftOf } from '../../protection/actions/signature.ts';
-import { openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
+import { findingTexts, systemScope } from '../../protection/actions/ticket.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 import type { Account, SecurityReview } from '../records.ts';
 import { accountsSummary } from '../summary.ts';
 
@@ -82,14 +83,16 @@ export const trackSignature = async (deps: UseCaseDeps, review: SecurityReview):
     const revocationTicket =
       revoked.length === 0
         ? undefined
-        : await openFindingTicket(deps, scope, {
+        : await openFinding(deps, scope, {
             key: `revocation/${no}`,
             site: review.site,
-            source: no,
+            run: no,
             level: 'P2',
-            lines: revoked,
-            title: (t) => t('revoke.title', { site }),
-            text: (t) => t('revoke.text', { no }),
+            ...findingTexts(
+              (t) => t('revoke.title', { site }),
+              (t) => t('revoke.text', { no }),
+              revoked,
+            ),
           });
     await save('signed', { state: 'signed', signedAt: approval.approvedAt ?? deps.now(), revocationTicket });
   } else if (approval.state !== 'pending') await save('returned', { state: 'awaitingDecisions' });

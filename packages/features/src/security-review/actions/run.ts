@@ -1,7 +1,8 @@
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { RunCheck } from '../../drill/actions/run.ts';
-import { openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
+import { findingTexts, systemScope } from '../../protection/actions/ticket.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 import type { ReviewCheck, SecurityReview } from '../records.ts';
 import {
   accountsCheck,
@@ -49,15 +50,17 @@ export const runReview = async (deps: UseCaseDeps, run: RunCheck, job: Job): Pro
   const open = review?.checks.filter(({ outcome }) => outcome !== 'passed') ?? [];
   if (review && open.length > 0 && review.findingsTicket === undefined) {
     const { no, site } = review;
-    const findingsTicket = await openFindingTicket(deps, scope, {
+    const findingsTicket = await openFinding(deps, scope, {
       key: `security-review/${no}`,
       site,
-      source: no,
+      run: no,
       level: 'P3',
-      title: (t) => t('findings.title', { no }),
-      text: (t) => t('findings.text', { site }),
-      // Every user of the customer can read a ticket, so it names no account.
-      lines: open.map(({ id, name = id, findings }) => `${name}: ${findings.length || '?'}`),
+      ...findingTexts(
+        (t) => t('findings.title', { no }),
+        (t) => t('findings.text', { site }),
+        // Every user of the customer can read a ticket, so it names no account.
+        open.map(({ id, name = id, findings }) => `${name}: ${findings.length || '?'}`),
+      ),
     });
     await securityReviews.update(scope, no, (old) => ({
       record: { ...old, findingsTicket },

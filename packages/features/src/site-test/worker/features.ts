@@ -33,7 +33,7 @@ const monitorTrials = async (tested: Tested): Promise<Trial[]> => {
     const run = async (): Promise<TestResult> => {
       const hours = await hoursOf(store, monitor);
       return tryCheck(tested, { id, probe }, (result) => {
-        const { verdict, evidence: message } = judge(monitor.settings, result, hours);
+        const { verdict, evidence: message } = judge(monitor, result, hours);
         const evidence = { ...evidenceIn(result), message };
         if (result.outcome !== 'ok' || verdict === 'unknown') return failed(evidence);
         return verdict === 'up' ? passed(evidence) : warned(evidence);

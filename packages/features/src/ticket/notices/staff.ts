@@ -48,9 +48,10 @@ export const staffResolver = (registers: RegisterRepository, scope: Scope, row: 
     const found = await reachable(ids);
     if (audience !== 'assignee' && audience !== 'group' && audience !== 'lead') return found;
     const able = found.filter(({ canWork }) => canWork || audience === 'lead');
-    // What was meant for somebody who has left must reach somebody else, and so must a customer's message.
+    // What was meant for somebody who has left must reach somebody else. So must a customer's message, and a finding, which has no clock.
     const isNeeded =
       ids.length > 0 ||
+      (audience === 'group' && row.event.kind === 'opened' && row.record.run !== undefined) ||
       (audience === 'assignee' &&
         (fromCustomer.includes(row.event.kind) || row.event.data.isMissed === true)) ||
       (audience === 'lead' && row.event.kind === 'accepted');

@@ -45,13 +45,21 @@ const feedbackRow = ({ kind, data: { rating, note } }: TicketEvent): Row => {
   return note ? { assignee: 'email' } : {};
 };
 
-/** A run mails its own findings. Their tickets notify people only if they are urgent or late, or somebody acts on them. */
-const isMailedByRun = ({ kind, actor }: TicketEvent, { run, type, urgency }: TicketRecord): boolean =>
+/**
+ * A finding is the vendor's own work, so the customer is mailed only if it is urgent or late, or somebody acts on it. A
+ * migration mails its findings to staff itself.
+ */
+const isUnmailed = (
+  audience: Audience,
+  { kind, actor }: TicketEvent,
+  { run, type, urgency, fingerprint }: TicketRecord,
+): boolean =>
   run !== undefined &&
   type === 'alert' &&
   urgency === 'normal' &&
   actor.kind === 'system' &&
-  !kind.startsWith('clock-');
+  !kind.startsWith('clock-') &&
+  (customerAudiences.has(audience) || fingerprint?.startsWith('migration/') === true);
 
 export const isForStaff = ({ event, record }: Notice): boolean =>
   event.visibility === 'internal' || record.refiledAs !== undefined;
@@ -67,7 +75,7 @@ export const audiencesOf = (
     audiences.flatMap((audience) => {
       const channel = row[audience];
       if (!channel || (isForStaff({ event, record: ticket }) && customerAudiences.has(audience))) return [];
-      if (channel === 'email' && isMailedByRun(event, ticket)) return [];
+      if (channel === 'email' && isUnmailed(audience, event, ticket)) return [];
       if (event.kind === 'corrected' && !hearsOfCorrection(audience, event, ticket)) return [];
       return [[audience, channel]];
     }),

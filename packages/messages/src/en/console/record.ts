@@ -1,6 +1,7 @@
 export const record = {
   'page.records': 'Records',
   'record.add': 'Add',
+  'record.complete': 'Complete',
   'record.update': 'Update',
   'record.reason': 'Outcome, or reason for the change',
   'record.overdue': 'Overdue',

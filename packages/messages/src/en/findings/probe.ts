@@ -27,6 +27,10 @@ export const probe = {
   'probe.diskNeedsAgent': 'A disk probe needs a site agent as the site’s checkAgent.',
   'probe.secretNotListed':
     'The site does not list the secret {key}. To let its probes send it, add `{key}: {name}` to the site’s `secrets`.',
+  'probe.ca':
+    'Paste the authority’s certificate as PEM, beginning with -----BEGIN CERTIFICATE-----, and no private key.',
+  'probe.unknownIssuer':
+    'The certificate of {origin} is not from a trusted authority. Give the probe the authority’s certificate in the field ca.',
   'probe.secretElsewhere':
     'Secrets are sent only to the site’s url and to hosts that PERENNIAL_SITE_ALLOW names for this site, not to {origin}.',
   'probe.sqlServer':

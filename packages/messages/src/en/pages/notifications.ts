@@ -13,6 +13,7 @@ export const notifications = {
   'change-notice': 'Change notice',
   'quarterly-report': 'Quarterly report',
   'health-check': 'Health check report',
+  'advisory': 'Advisory',
   'drill': 'Recovery drill report',
   'annual-review': 'Annual review',
   'dashboard': 'Dashboard report',

@@ -301,6 +301,8 @@ export const setup = {
   'sites.addProduct': 'Add product',
   'sites.windows': 'Weekly maintenance windows',
   'sites.windowsHint': 'In the site’s time zone.',
+  'sites.singleWindows': 'One-off maintenance',
+  'sites.addSingleWindow': 'Add a date',
   'sites.addWindow': 'Add window',
   'sites.days': 'Days',
 

@@ -59,7 +59,7 @@ export const contractYear = {
     'Availability {percent}% at {sites, plural, one {# site} other {# sites}}, measured for {share}% of the time',
   'evidence.manualDrill': 'Manual drill {no} at {site}: {outcome, select, passed {passed} other {failed}}',
   'evidence.drill':
-    'Drill {no} at {site}: {outcome, select, passed {passed} limited {passed, completeness not confirmed} failed {failed} other {inconclusive}}',
+    'Drill {no} at {site}: {outcome, select, passed {passed} failed {failed} other {inconclusive}}',
   'evidence.securityReview':
     'Security review {no} at {site}: {measured, number} of {whole, number} items checked',
   'evidence.tickets': '{count, plural, one {# ticket} other {# tickets}} closed',

@@ -1,6 +1,8 @@
 export const health = {
   'health.nothingMeasured': 'Nothing was measured.',
   'health.noExpectation': 'The plan gives no expected value.',
+  'health.otherPath':
+    'It ended on {path} instead of {usual}. If that page is right, give the probe an expectText.',
   'health.unclear': '{evidence} {why}',
   'health.expected': '{evidence} Expected "{equals}".',
   'health.notNumber': 'The result is not a number.',

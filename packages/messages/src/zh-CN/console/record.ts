@@ -4,6 +4,7 @@ import type { Translation } from '../../translate.ts';
 export const record = {
   'page.records': '台账',
   'record.add': '新增',
+  'record.complete': '完成',
   'record.update': '更新',
   'record.reason': '说明（完成情况或变更原因）',
   'record.overdue': '已逾期',

@@ -27,6 +27,8 @@ export const probe = {
   'probe.diskNeedsAgent': '磁盘探测需要站点代理，并将其设为站点的 checkAgent。',
   'probe.secretNotListed':
     '站点未登记密钥 {key}。如需在探测中使用，请在站点的 `secrets` 中添加 `{key}: {name}`。',
+  'probe.ca': '请粘贴以 -----BEGIN CERTIFICATE----- 开头的 PEM 格式 CA 证书，不要包含私钥。',
+  'probe.unknownIssuer': '{origin} 的证书不是由受信任的机构签发的，请在“CA 证书”（ca）中填写签发机构的证书。',
   'probe.secretElsewhere':
     '密钥只能发往站点的 url，或 PERENNIAL_SITE_ALLOW 中专为该站点列出的主机，不能发往 {origin}。',
   'probe.sqlServer': '不支持直接连接 SQL Server。请改用 HTTP 或 TCP 探测，或上传查询结果。',

@@ -16,6 +16,7 @@ export const notifications = {
   'change-notice': '变更预告',
   'quarterly-report': '季度评估报告',
   'health-check': '巡检报告',
+  'advisory': '安全公告',
   'drill': '灾备演练报告',
   'annual-review': '年度评估报告',
   'dashboard': '仪表板报表',

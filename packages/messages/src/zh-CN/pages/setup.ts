@@ -293,6 +293,8 @@ export const setup = {
   'sites.addProduct': '添加产品',
   'sites.windows': '每周维护窗口',
   'sites.windowsHint': '按站点所在时区。',
+  'sites.singleWindows': '单次维护',
+  'sites.addSingleWindow': '添加单次维护',
   'sites.addWindow': '添加窗口',
   'sites.days': '星期',
 

@@ -60,8 +60,7 @@ export const contractYear = {
     '巡检 {no}：{passed, number} 项正常，{failed, number} 项异常，{inconclusive, number} 项无法判定',
   'evidence.availability': '{sites, number} 个站点的可用率为 {percent}%，实测时间占 {share}%',
   'evidence.manualDrill': '{site} 人工灾备演练 {no}：{outcome, select, passed {通过} other {未通过}}',
-  'evidence.drill':
-    '{site} 灾备演练 {no}：{outcome, select, passed {通过} limited {有保留通过（未确认备份完整）} failed {未通过} other {无法判定}}',
+  'evidence.drill': '{site} 灾备演练 {no}：{outcome, select, passed {通过} failed {未通过} other {无法判定}}',
   'evidence.securityReview': '{site} 安全审查 {no}：{whole, number} 项中完成检查 {measured, number} 项',
   'evidence.tickets': '已关闭 {count, number} 张工单',
   'evidence.earlierTickets': '已解决 {count, number} 张历史工单',

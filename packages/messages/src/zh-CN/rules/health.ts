@@ -4,6 +4,8 @@ import type { Translation } from '../../translate.ts';
 export const health = {
   'health.nothingMeasured': '没有任何测量结果。',
   'health.noExpectation': '方案未给出期望值。',
+  'health.otherPath':
+    '页面最终跳转到 {path}，而不是原先的 {usual}。如果新页面正确，请设置预期文本（expectText）。',
   'health.unclear': '{evidence}{why}',
   'health.expected': '{evidence}期望值为“{equals}”。',
   'health.notNumber': '结果不是数字。',

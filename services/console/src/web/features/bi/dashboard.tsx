@@ -1,8 +1,10 @@
 /** One dashboard or template. The site, the period and the filters are in the URL. */
+
 import { ActionIcon, Alert, Badge, Button, Stack, Text } from '@mantine/core';
 import type { Dashboard, MetricSite } from '@perennial/client/client';
 import { biMessages, biPages } from '@perennial/features/bi/messages';
 import { biLimits, type Chart, defaultPeriod, type View } from '@perennial/features/bi/rules';
+import { chartsOf, type TemplateId } from '@perennial/features/bi/rules/templates';
 import {
   IconLayoutDashboard,
   IconPencil,
@@ -59,13 +61,15 @@ const isSetUp = ({ connected, mapping }: MetricSite): boolean => connected && ma
 type Props = {
   name: string;
   charts: Chart[];
+  /** Replaces `charts` by those of the template that the site can show. */
+  template?: TemplateId | undefined;
   saved?: Dashboard | undefined;
   sites: MetricSite[];
   switcher: ReactNode;
   isReadOnly: boolean;
 };
 
-export const DashboardView = ({ name, saved, sites, switcher, isReadOnly, ...given }: Props) => {
+export const DashboardView = ({ name, template, saved, sites, switcher, isReadOnly, ...given }: Props) => {
   const s = useMessages(biPages);
   const r = useMessages(biMessages);
   const instant = useInstant();
@@ -73,7 +77,7 @@ export const DashboardView = ({ name, saved, sites, switcher, isReadOnly, ...giv
   const [search, navigate] = [useSearch(), useNavigate()];
   // `rev` is that of the dashboard when the editing began.
   const [draft, setDraft] = useState<{ tiles: Tile[]; rev: number | undefined } | undefined>(
-    given.charts.length === 0 && !saved ? { tiles: [], rev: undefined } : undefined,
+    given.charts.length === 0 && !saved && !template ? { tiles: [], rev: undefined } : undefined,
   );
   const [opened, setOpened] = useState<Tile>();
   const [pick, setPick] = useState<Picked>();
@@ -90,7 +94,7 @@ export const DashboardView = ({ name, saved, sites, switcher, isReadOnly, ...giv
       replace: true,
       resetScroll: false,
     });
-  const tiles = draft?.tiles ?? tilesOf(given.charts);
+  const tiles = draft?.tiles ?? tilesOf(template ? chartsOf(template, site?.metrics ?? []) : given.charts);
   const setTiles = (next: Tile[]): void => setDraft({ tiles: next, rev: draft?.rev ?? saved?.rev });
   const charts = tiles.map(({ chart }) => chart);
   const isReady = site !== undefined && isSetUp(site);

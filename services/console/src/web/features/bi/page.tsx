@@ -1,7 +1,7 @@
 import { Button, Divider, Group, Select, Stack, Tabs } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
 import { biMessages, biPages } from '@perennial/features/bi/messages';
-import { isTemplate, templateIds, templates } from '@perennial/features/bi/rules/templates';
+import { isTemplate, templateIds } from '@perennial/features/bi/rules/templates';
 import { IconLayoutDashboard, IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
@@ -89,7 +89,7 @@ const Dashboards = () => {
     </Group>
   );
   const unsaved = isTemplate(id)
-    ? { name: r(`template.${id}`), charts: templates[id] }
+    ? { name: r(`template.${id}`), charts: [] }
     : id === 'new' && { name: s('new'), charts: [] };
   const shown = saved ?? (!needsNaming && unsaved);
   if (!shown)
@@ -104,6 +104,7 @@ const Dashboards = () => {
       key={id}
       name={shown.name}
       charts={shown.charts}
+      template={isTemplate(id) ? id : undefined}
       saved={saved}
       sites={allSites}
       isReadOnly={needsNaming}

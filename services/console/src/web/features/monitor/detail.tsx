@@ -17,6 +17,7 @@ import { CheckSetStatus } from '../check-set/index.ts';
 import { EditMonitor, RemoveButton, SavedNotes } from './edit.tsx';
 import { measureName } from './messages.ts';
 import { PeriodSelect, StateBadge, TicketLink, Timeline, useAvailabilityText } from './parts.tsx';
+import { PlanMaintenance } from './plan-maintenance.tsx';
 import { monitoringKey, rangeQuery, useLive, useNavigate, useSearch } from './queries.ts';
 
 export const MonitorState = ({ monitor: { state, flapping, settings } }: { monitor: Monitor }) => {
@@ -165,6 +166,7 @@ export const MonitorDetail = ({ site, id }: { site: string; id: string }) => {
                 changes={monitoringKey}
               />
             ) : null}
+            <PlanMaintenance site={monitor.site} />
             <RemoveButton intro={s('removeIntro')} remove={remove} />
           </Group>
         ) : null}

@@ -1,9 +1,11 @@
 /** The status page. Customers see their own sites. */
+
 import { Box, Group, SimpleGrid, Text } from '@mantine/core';
 import type { SiteStatus } from '@perennial/client/client';
 import { monitorPages } from '@perennial/features/monitor/messages';
 import { IconActivity } from '@tabler/icons-react';
 import { api } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
@@ -18,6 +20,7 @@ import {
   useAvailabilityText,
   worstFirst,
 } from './parts.tsx';
+import { PlanMaintenance } from './plan-maintenance.tsx';
 import { useLive } from './queries.ts';
 
 /** A day shows its worst state, and is unknown if more of it is unknown than up. */
@@ -51,6 +54,7 @@ export const SiteCard = ({ status }: { status: SiteStatus }) => {
   const s = useMessages(monitorPages);
   const instant = useInstant();
   const textOf = useAvailabilityText();
+  const { can } = useMe();
   const { site, name, state, days, monitors, outages, nextMaintenance: next } = status;
   return (
     <Section title={name} isName actions={<StateBadge state={state} />}>
@@ -90,6 +94,11 @@ export const SiteCard = ({ status }: { status: SiteStatus }) => {
         <Text size="xs" c="dimmed">
           {s('nextMaintenance', { from: instant(next.from), to: instant(next.to) })}
         </Text>
+      ) : null}
+      {can('monitor.write') ? (
+        <Group>
+          <PlanMaintenance site={site} size="compact-xs" />
+        </Group>
       ) : null}
     </Section>
   );

@@ -11,6 +11,7 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
+import { SendAdvisory, WriteAdvisory } from './advisory-actions.tsx';
 import {
   Deadline,
   Heading,
@@ -33,6 +34,7 @@ const Severity = ({ severity, withdrawn }: Result<'get', '/v1/advisories'>['item
 
 const AdvisoryPage = ({ id }: { id: string }) => {
   const [t, s] = [useRecoveryT(), useSecurityT()];
+  const { can } = useMe();
   const { data, error } = useQuery({
     queryKey: ['protection', 'advisory', id],
     queryFn: ({ signal }) => api.get('/v1/advisories/{id}', { params: { id }, signal }),
@@ -58,7 +60,9 @@ const AdvisoryPage = ({ id }: { id: string }) => {
       <BackLink to="/prevention" search={{ tab: 'advisories' }}>
         {s('advisory.all')}
       </BackLink>
-      <Heading title={data.id} status={<Severity {...data} />} />
+      <Heading title={data.id} status={<Severity {...data} />}>
+        {can('site-security.write') ? <SendAdvisory {...data} /> : null}
+      </Heading>
       <Stack maw={720}>
         <Facts
           rows={[
@@ -110,10 +114,10 @@ const Advisories = ({ site }: { site: string | undefined }) => {
   return (
     <Stack>
       <SitePicker>
+        {can('site-security.write') ? <WriteAdvisory /> : null}
         {can('site-security.write') ? (
           <DialogButton
             label={s('advisory.import')}
-            variant="filled"
             form={{
               fields: [{ kind: 'file', name: 'file', label: s('advisory.file'), accept: '.json', onFile }],
               bodyOf: () => ({}),

@@ -27,13 +27,17 @@ import {
 } from './parts.tsx';
 import { RecordBackup } from './record-backup.tsx';
 
-const States = ({ state, problems }: Result<'get', '/v1/site-backups'>['items'][number]) => {
+const States = ({
+  state,
+  problems,
+  staleRepositories = [],
+}: Result<'get', '/v1/site-backups'>['items'][number]) => {
   const t = useRecoveryT();
   return (
     <Group gap={4}>
       {(problems.length > 0 ? problems : [state]).map((one) => (
         <Status key={one} of={one}>
-          {t(`backups.${one}`)}
+          {t(`backups.${one}`, { repositories: staleRepositories.join(', ') })}
         </Status>
       ))}
     </Group>

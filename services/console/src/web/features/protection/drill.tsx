@@ -1,6 +1,5 @@
 import { Alert, Button, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { Result } from '@perennial/client/client';
-import { shownState } from '@perennial/features/drill/rules';
 import { comparisonText } from '@perennial/features/drill/rules/comparison-text';
 import { label } from '@perennial/messages/labels';
 import { useQuery } from '@tanstack/react-query';
@@ -43,15 +42,10 @@ export const Measured = ({
   );
 };
 
-export const DrillStatus = ({
-  drill: { state, result, manual },
-}: {
-  drill: Pick<Drill, 'state' | 'result' | 'manual'>;
-}) => {
+export const DrillStatus = ({ drill: { state, manual } }: { drill: Pick<Drill, 'state' | 'manual'> }) => {
   const t = useRecoveryT();
-  const shown = shownState(state, result, manual !== undefined);
-  const text = t(`state.${shown}`);
-  return <Status of={shown}>{manual ? t('manual.marked', { text }) : text}</Status>;
+  const text = t(`state.${state}`);
+  return <Status of={state}>{manual ? t('manual.marked', { text }) : text}</Status>;
 };
 
 const ApprovalLink = ({ no, state }: NonNullable<Drill['approval']>) => (

@@ -22,6 +22,12 @@ const backupFields = (t: RecoveryT): Field[] => {
     (values: Values): boolean =>
       when(values) && kinds.includes(values['drill.restore.kind'] ?? '');
   const dumps = ['pg_dump', 'mysqldump'];
+  const archives = {
+    kind: 'text',
+    label: t('field.attachments'),
+    codec: { read: (value: unknown) => [value ?? []].flat().join('\n'), write: linesOf },
+    optional: true,
+  } as const;
   return [
     { kind: 'line', name: 'rpo', label: t('rpo'), hint: t('field.duration'), half: true },
     { kind: 'line', name: 'rto', label: t('rto'), hint: t('field.duration'), half: true },
@@ -75,14 +81,8 @@ const backupFields = (t: RecoveryT): Field[] => {
       placeholder: '/srv/backups/erp-*.dump',
       when: restores(...dumps),
     },
-    {
-      kind: 'text',
-      name: 'drill.restore.attachments',
-      label: t('field.attachments'),
-      codec: { read: (value) => [value ?? []].flat().join('\n'), write: linesOf },
-      optional: true,
-      when: restores(...dumps),
-    },
+    { ...archives, name: 'drill.restore.attachments', when: restores(...dumps) },
+    { ...archives, name: 'drill.attachments', when: restores('') },
     { kind: 'script', name: 'drill.restore.run', label: t('restore.script'), when: restores('script') },
     { ...line('restore.engine', t('field.engine'), 'postgresql'), when: restores('built-in', 'script') },
     { ...line('restore.folder', t('field.folder'), ''), when: restores('built-in') },

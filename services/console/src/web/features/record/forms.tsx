@@ -2,8 +2,10 @@
 
 import type { ButtonProps } from '@mantine/core';
 import { fieldValue, idOf, type StandardType } from '@perennial/domain/record/define';
+import { isOwnedBy } from '@perennial/domain/record/lifecycle';
 import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
@@ -87,6 +89,7 @@ export const AddRecord = ({
   );
 };
 
+/** Shows nothing to a user who may neither update nor complete the record. */
 export const UpdateRecord = ({
   type,
   record,
@@ -94,12 +97,19 @@ export const UpdateRecord = ({
 }: { type: StandardType; record: Shown } & ButtonProps) => {
   const t = useT();
   const labelOf = useLabel();
+  const me = useMe();
   const { state = '' } = record;
   const id = idOf(type, record);
   const choices = [state, ...(type.transitions[state] ?? [])].map((value) => ({
     value,
     label: labelOf(type, `state.${value}`),
   }));
+  const reason: Field = {
+    kind: 'text',
+    name: 'reason',
+    label: t('record.reason'),
+    optional: isReasonOptional,
+  };
   const fields: Field[] = [
     { kind: 'choice', name: 'state', label: t('common.state'), initially: state, choices },
     ...useInputs(
@@ -107,16 +117,20 @@ export const UpdateRecord = ({
       Object.keys(type.fields).filter((name) => type.fields[name]?.editable),
       record,
     ),
-    { kind: 'text', name: 'reason', label: t('record.reason'), optional: isReasonOptional },
+    reason,
   ];
+  const { write, complete } = type.permissions;
+  const mayComplete = complete && me.can(complete) && state === 'open' && isOwnedBy(type, record, me.id);
+  if (!me.can(write) && !mayComplete) return null;
+  const label = t(me.can(write) ? 'record.update' : 'record.complete');
   return (
     <DialogButton
       {...button}
-      label={t('record.update')}
-      aria-label={`${t('record.update')}: ${id}`}
-      form={formOf(fields)}
+      label={label}
+      aria-label={`${label}: ${id}`}
+      form={formOf(me.can(write) ? fields : [reason])}
       edits={`${type.name}/${id}`}
-      send={(body, _key, ifMatch) => saveRecord(type, body, id, ifMatch)}
+      send={(body, _key, ifMatch) => saveRecord(type, { state: 'done', ...body }, id, ifMatch)}
       changes={[type.path]}
     />
   );

@@ -6,7 +6,6 @@ import { allRecordTypes } from '@perennial/features/record-types';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi, Link, Navigate } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
-import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { type Fact, Facts } from '../../parts/facts.tsx';
 import { useInstant } from '../../parts/instant.tsx';
@@ -23,7 +22,6 @@ const RecordDetail = ({ type, id }: { type: RecordType; id: string }) => {
   const text = useText(type);
   const nameOf = useNameOf();
   const instant = useInstant();
-  const { can } = useMe();
   const { data: record, error, refetch } = useQuery(recordQuery(type, id));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!record) return <Loading />;
@@ -35,7 +33,6 @@ const RecordDetail = ({ type, id }: { type: RecordType; id: string }) => {
     [t('record.closedAt'), record.closedAt && instant(record.closedAt)],
     [t('record.outcome'), record.outcome],
   ];
-  const mayUpdate = isStandard(type) && can(type.permissions.write);
   return (
     <Stack maw={880}>
       <Anchor component={Link} to={`/records?type=${type.path}`} size="sm">
@@ -44,7 +41,7 @@ const RecordDetail = ({ type, id }: { type: RecordType; id: string }) => {
       <PageTitle
         title={id}
         own
-        actions={mayUpdate ? <UpdateRecord type={type} record={record} /> : undefined}
+        actions={isStandard(type) ? <UpdateRecord type={type} record={record} /> : undefined}
       >
         <StateBadge type={type} record={record} />
       </PageTitle>

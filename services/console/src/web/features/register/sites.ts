@@ -121,6 +121,16 @@ const upgradeFields = ({ t, s, locale }: Context): Field[] => [
       { kind: 'line', name: 'to', label: s('field.end'), placeholder: '24:00' },
     ],
   },
+  {
+    kind: 'rows',
+    name: 'maintenance.extra',
+    label: s('sites.singleWindows'),
+    add: s('sites.addSingleWindow'),
+    columns: [
+      { kind: 'instant', name: 'from', label: s('field.start') },
+      { kind: 'instant', name: 'to', label: s('field.end') },
+    ],
+  },
 ];
 
 const tidy = ({ maintenance, target, ...site }: Json): Json => {

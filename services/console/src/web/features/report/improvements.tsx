@@ -47,9 +47,7 @@ export const Actions = ({ contract }: { contract: string }) => {
                 {action.outcome}
               </Text>
             </div>,
-            mayWrite ? (
-              <UpdateRecord key="update" type={improvement} record={action} size="compact-xs" />
-            ) : null,
+            <UpdateRecord key="update" type={improvement} record={action} size="compact-xs" />,
           ],
         }))}
       />

@@ -1,0 +1,1 @@
+export { fleetQuery } from './queries.ts';
