@@ -274,9 +274,12 @@ test('set-up writes the index of a store that has none, and leaves a good one al
   const numbers = [await store.tickets.nextNumber(tenant), await store.tickets.nextNumber(tenant)];
   await write(
     tenant,
-    fc
-      .sample(ticket, 2)
-      .map((one, i) => ({ ...one, number: numbers[i] ?? 0, state: 'closed', isArchived: i === 0 })),
+    (await fc.sample(ticket, 2)).map((one, i) => ({
+      ...one,
+      number: numbers[i] ?? 0,
+      state: 'closed',
+      isArchived: i === 0,
+    })),
   );
   const counts = async () => attainment(await store.reports.promiseCounts(scopeOf(tenant), ever), now);
   const listed = async () => (await store.tickets.list(scopeOf(tenant), { limit: 5 })).items.length;
