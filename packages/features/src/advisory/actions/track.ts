@@ -9,12 +9,13 @@ import {
   attempt,
   bilingual,
   findingTexts,
+  protectionTexts,
   systemScope,
   type Text,
   withLines,
 } from '../../protection/actions/ticket.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
-import { openFinding } from '../../ticket/actions/finding.ts';
+import { localeOfSite, openFinding } from '../../ticket/actions/finding.ts';
 import type { PatchStatus } from '../records.ts';
 import { isNamed, nextExposures, type Vulnerability } from '../rules/exposure.ts';
 import { type Assessment, assess, releasesAt } from './assess.ts';
@@ -62,7 +63,7 @@ const trackTicket = async (
     await endSystemTicket(deps, scope, ticket, {
       id: `${key}/${textHash(lines.join()).slice(0, 16)}`,
       reason: '',
-      update: withLines(text, lines),
+      update: withLines(text(protectionTexts(await localeOfSite(deps, scope, id))), lines),
     });
   const level = found.some(({ severity }) => severity === 'critical') ? 'P2' : 'P3';
   const title: Text = (t) => t('patch.title', { site: site.name });
@@ -74,7 +75,7 @@ const trackTicket = async (
         site: id,
         run: 'advisories',
         level,
-        ...findingTexts(title, text, lines),
+        texts: findingTexts(title, text, () => lines),
       })),
     reported: open.map(({ advisory }) => advisory),
   });

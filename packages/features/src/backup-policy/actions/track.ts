@@ -37,7 +37,7 @@ const track = async (deps: UseCaseDeps, policy: BackupPolicy): Promise<void> => 
     site: id,
     run: 'backup-policy',
     level: 'P2',
-    ...findingTexts(
+    texts: findingTexts(
       (t) => t('backup.title', { site: site.name }),
       (t) =>
         t('backup.text', {

@@ -71,13 +71,16 @@ const openAlarm = async (
     key: `capacity/${id}/${alarms + 1}`,
     site,
     run: id,
-    requester: { name: 'Perennial' },
-    title: inBothLanguages(capacityMessages, ' / ', (t) => t(`alarm.${state}.title`, words)),
-    description: inBothLanguages(capacityMessages, '\n\n', (t) => t(`alarm.${state}.text`, words)),
-    ...(state === 'full' && {
-      level: 'P2',
-      levelReason: inBothLanguages(capacityMessages, ' / ', (t) => t('note.full')),
-    }),
+    ...(state === 'full' && { level: 'P2' }),
+    texts: (locale) => {
+      const t = capacityMessages(locale);
+      return {
+        title: t(`alarm.${state}.title`, words),
+        description: t(`alarm.${state}.text`, words),
+        requester: { name: 'Perennial' },
+        ...(state === 'full' && { levelReason: t('note.full') }),
+      };
+    },
   });
 };
 

@@ -47,10 +47,10 @@ export const trackDrills = async (deps: UseCaseDeps, policy: BackupPolicy): Prom
     site: id,
     run: 'backup-policy',
     level: 'P3',
-    ...findingTexts(
+    texts: findingTexts(
       (t) => t('drill.overdueTitle', words),
       (t) => t('drill.overdueText', words),
-      lines,
+      () => lines,
     ),
   });
 };

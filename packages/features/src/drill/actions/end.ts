@@ -6,8 +6,7 @@ import { requestSignature } from '@perennial/feature-kit/gate/request';
 import type { UseCaseDeps } from '../../deps.ts';
 import { draftOf } from '../../protection/actions/signature.ts';
 import { findingTexts, systemScope } from '../../protection/actions/ticket.ts';
-import { recovery as en } from '../../protection/messages/en.ts';
-import { recovery as zhCN } from '../../protection/messages/zh-CN.ts';
+import { recoveryTexts } from '../../protection/messages.ts';
 import { openFinding } from '../../ticket/actions/finding.ts';
 import { type Drill, type DrillReport, drill as type } from '../records.ts';
 import { reportApproval } from '../rules/approvals.ts';
@@ -70,11 +69,11 @@ export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> =
         site: drill.site,
         run: no,
         level: outcome === 'failed' ? 'P2' : 'P3',
-        ...findingTexts(
+        texts: findingTexts(
           (t) => t('drill.title', { no }),
           (t) => t('drill.text', { site }),
-          [
-            ...findings.map((finding) => `${zhCN[`finding.${finding}`]} / ${en[`finding.${finding}`]}`),
+          (locale) => [
+            ...findings.map((finding) => recoveryTexts(locale)(`finding.${finding}`)),
             ...steps.filter((step) => step.outcome !== 'passed').map(({ id, detail }) => `${id}: ${detail}`),
           ],
         ),

@@ -2,31 +2,33 @@
 
 import type { Drift } from '@perennial/domain/fleet/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { Locale } from '@perennial/messages/translate';
 import type { DriftTicket } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
-import { openFinding } from '../../ticket/actions/finding.ts';
+import { type FindingTexts, openFinding } from '../../ticket/actions/finding.ts';
 
-const words = ({
-  site,
-  product,
-  installed,
-  planned,
-  state,
-}: Drift): { title: string; description: string } => {
+const words = ({ site, product, installed, planned, state }: Drift): Record<Locale, FindingTexts> => {
   const { version, on, plan } = planned;
-  const [has, hasZh] = installed === undefined ? ['is not there', '未安装'] : [`is ${installed}`, installed];
+  const subject = `${site} ${product} ${installed ?? '-'} ≠ ${version}`;
+  const isAhead = state === 'ahead';
   return {
-    title: `${site} ${product} ${installed ?? '-'} ≠ ${version}（版本偏离计划 version drift）`,
-    description: [
-      `站点 ${site} 的 ${product} 当前为 ${hasZh}，按版本计划 ${plan} 自 ${on} 起应为 ${version}。`,
-      state === 'ahead' ? '请更新版本计划，或说明为何提前安装。' : '请安排升级，或调整版本计划。',
-      '',
-      `At ${site} ${product} ${has}; since ${on} it should be ${version} by the version plan ${plan}.`,
-      state === 'ahead'
-        ? 'Bring the plan up to date, or say why it was installed ahead of it.'
-        : 'Plan an upgrade, or change the plan.',
-    ].join('\n'),
+    'zh-CN': {
+      title: `${subject}（版本偏离计划）`,
+      description: [
+        `站点 ${site} 的 ${product} 当前为 ${installed ?? '未安装'}，按版本计划 ${plan} 自 ${on} 起应为 ${version}。`,
+        isAhead ? '请更新版本计划，或说明为何提前安装。' : '请安排升级，或调整版本计划。',
+      ].join('\n'),
+    },
+    'en': {
+      title: `${subject} (version drift)`,
+      description: [
+        `At ${site}, ${product} is ${installed ?? 'not installed'}. By version plan ${plan}, it should be ${version} since ${on}.`,
+        isAhead
+          ? 'Update the plan, or say why it was installed early.'
+          : 'Plan an upgrade, or change the plan.',
+      ].join('\n'),
+    },
   };
 };
 
@@ -47,7 +49,7 @@ export const openDriftTicket = async (
     fingerprint,
     site,
     run: planned.plan,
-    ...words({ ...drift, site: name }),
+    texts: (locale) => words({ ...drift, site: name })[locale],
   });
 };
 

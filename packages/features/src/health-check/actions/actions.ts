@@ -54,15 +54,19 @@ export const actOnFinding = async (
   if (kind === 'tuning' && beforeMs === undefined)
     throw invalidField('/beforeMs', 'required', msg('healthCheck.noResponseTime', { site }));
 
-  const asTicket = async (): Promise<string> =>
-    openFinding(deps, scope, {
+  const asTicket = async (): Promise<string> => {
+    const requester = { name: await nameOf(store, scope, scope.actor.id) };
+    return openFinding(deps, scope, {
       key: `health-check/${no}/${site}/${id}`,
       site,
       run: no,
-      title,
-      description: finding,
-      requester: { name: await nameOf(store, scope, scope.actor.id) },
+      texts: (locale) => ({
+        title: `${at.name}: ${request.what ?? itemName(item, locale)}`,
+        description: [`${no}: ${resultText(item, locale)}`, ...item.evidence].join('\n'),
+        requester,
+      }),
     });
+  };
   const asImprovement = async (): Promise<string> => {
     if (!(await findPerson(store, scope, owner)))
       throw invalidField('/owner', 'unknown', msg('person.notFound', { person: owner }));

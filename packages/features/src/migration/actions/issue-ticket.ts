@@ -13,8 +13,7 @@ export const openIssue = (deps: UseCaseDeps, scope: Scope, task: IssueTask): Pro
     site,
     run: no,
     type: issue.kind === 'requirement' ? 'request' : 'alert',
-    title: issue.title,
-    description: issue.description,
+    texts: () => ({ title: issue.title, description: issue.description }),
     impact: issue.urgent ? 'site' : 'module',
     urgency: issue.urgent ? 'high' : 'normal',
   });

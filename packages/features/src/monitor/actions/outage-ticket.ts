@@ -13,7 +13,7 @@ import { everyItem } from '@perennial/store/every-item';
 import type { UseCaseDeps } from '../../deps.ts';
 import { isOver } from '../../ticket/actions/end-system-ticket.ts';
 import { envelopeOf } from '../../ticket/actions/envelope.ts';
-import { openFinding } from '../../ticket/actions/finding.ts';
+import { localeOfSite, openFinding } from '../../ticket/actions/finding.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
 import { siteHistory } from '../../ticket/queries/site-history.ts';
 import { outageTexts } from './outage-text.ts';
@@ -30,11 +30,6 @@ type Context = {
 export const reopenWithinMs = 3_600_000;
 
 const recentMs = 7 * 86_400_000;
-
-const textsOf = async ({ deps, scope, site, monitors }: Context, outage: Outage) => {
-  const customer = await deps.store.registers.get(scope, 'customers', site.customer);
-  return outageTexts({ outage, site, monitors, now: deps.now() }, customer?.locale ?? 'zh-CN');
-};
 
 const earlierTicket = async (
   { deps, scope, outages }: Context,
@@ -57,15 +52,15 @@ const open = async (context: Context, outage: Outage, key: string): Promise<stri
   const { deps, scope, site, monitors } = context;
   const { store } = deps;
   const settings = monitors.find(({ id }) => id === outage.cause)?.settings;
-  const [texts, all, watched] = await Promise.all([
-    textsOf(context, outage),
+  const [all, watched] = await Promise.all([
     siteHistory(store, scope, site.id, { before: deps.now(), limit: 50 }),
     settings?.interface && store.registers.get(scope, 'interfaces', settings.interface.id),
   ]);
   const changes = all.filter(({ at }) => at > outage.from - recentMs);
   const { impact, urgency } = priorityOf(outage.level, []);
   return openFinding(deps, scope, {
-    ...texts.ticket(changes, watched),
+    texts: (locale) =>
+      outageTexts({ outage, site, monitors, now: deps.now() }, locale).ticket(changes, watched),
     key,
     site: site.id,
     module: settings?.module,
@@ -124,7 +119,7 @@ const ownerOf = async (
 
 /** Assigns an interface's ticket, and notes further failures and the recovery. */
 export const noteOnTicket = async (context: Context, outage: Outage): Promise<void> => {
-  const { deps, scope, monitors } = context;
+  const { deps, scope, site, monitors } = context;
   const { ticket: no, noted, level, to } = outage;
   if (no === undefined || !noted) return;
   const watched = monitors.find(({ id }) => id === outage.cause)?.settings.interface;
@@ -135,7 +130,11 @@ export const noteOnTicket = async (context: Context, outage: Outage): Promise<vo
     end: to !== undefined && !noted.ended,
   };
   if (!Object.values(due).some(Boolean)) return;
-  const [found, texts] = await Promise.all([deps.store.tickets.get(scope, no), textsOf(context, outage)]);
+  const [found, locale] = await Promise.all([
+    deps.store.tickets.get(scope, no),
+    localeOfSite(deps, scope, site.id),
+  ]);
+  const texts = outageTexts({ outage, site, monitors, now: deps.now() }, locale);
   const give = async <N extends CommandName>(
     name: N,
     step: string,

@@ -39,7 +39,7 @@ export const trackSilentAgents = async (deps: UseCaseDeps, tenant: string): Prom
         site: siteId,
         run: 'monitoring',
         level: 'P2',
-        ...findingTexts(
+        texts: findingTexts(
           (t) => t('agent.title', words),
           (t) => t('agent.text', words),
         ),

@@ -365,7 +365,7 @@ test('a silent agent opens one ticket, but not for the time in which intake was 
   const [ticket, second] = await listenUntil(42);
   expect([ticket.level, ticket.title, second]).toEqual([
     'P2',
-    expect.stringContaining('not being monitored'),
+    expect.stringContaining('监控中断'),
     undefined,
   ]);
   await store.agents.seen(agent, clock.now);

@@ -1,6 +1,8 @@
-/** What the tickets of backups, drills, security reviews and advisories say, in both languages. */
+/** What the tickets of backups, drills, security reviews and advisories say. */
+
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { defineMessages, type Translate } from '@perennial/messages/translate';
+import { shorten } from '@perennial/domain/text/rules';
+import { defineMessages, type Locale, type Translate } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { Finding } from '../../ticket/actions/finding.ts';
 import { mail as en } from '../messages/en.ts';
@@ -19,20 +21,19 @@ export const systemScope = (tenant: string): Scope => ({
   requestId: 'protection',
 });
 
-export const withLines = (text: Text, lines: readonly string[]): string => {
-  const all = [bilingual(text, '\n'), '', ...lines].join('\n').trim();
-  return all.length > 7_000 ? `${all.slice(0, 7_000).toWellFormed()}…` : all;
-};
+export const withLines = (text: string, lines: readonly string[]): string =>
+  shorten([text, '', ...lines].join('\n').trim(), 7_000);
 
-export const findingTexts = (
-  title: Text,
-  text: Text,
-  lines: readonly string[] = [],
-): Pick<Finding, 'title' | 'description' | 'levelReason'> => ({
-  title: bilingual(title),
-  description: withLines(text, lines),
-  levelReason: bilingual((t) => t('level.reason')),
-});
+export const findingTexts =
+  (title: Text, text: Text, lines: (locale: Locale) => readonly string[] = () => []): Finding['texts'] =>
+  (locale) => {
+    const t = protectionTexts(locale);
+    return {
+      title: title(t),
+      description: withLines(text(t), lines(locale)),
+      levelReason: t('level.reason'),
+    };
+  };
 
 /** One site's failure, such as a missing contract, does not block the others. The next sweep retries it. */
 export const attempt = async (

@@ -88,10 +88,10 @@ export const trackSignature = async (deps: UseCaseDeps, review: SecurityReview):
             site: review.site,
             run: no,
             level: 'P2',
-            ...findingTexts(
+            texts: findingTexts(
               (t) => t('revoke.title', { site }),
               (t) => t('revoke.text', { no }),
-              revoked,
+              () => revoked,
             ),
           });
     await save('signed', { state: 'signed', signedAt: approval.approvedAt ?? deps.now(), revocationTicket });

@@ -2,6 +2,7 @@ import { type Job, type JobProgress, jobDone } from '@perennial/domain/backgroun
 import type { UseCaseDeps } from '../../deps.ts';
 import type { RunCheck } from '../../drill/actions/run.ts';
 import { findingTexts, systemScope } from '../../protection/actions/ticket.ts';
+import { checkNameOf, securityTexts } from '../../protection/messages.ts';
 import { openFinding } from '../../ticket/actions/finding.ts';
 import type { ReviewCheck, SecurityReview } from '../records.ts';
 import {
@@ -50,16 +51,22 @@ export const runReview = async (deps: UseCaseDeps, run: RunCheck, job: Job): Pro
   const open = review?.checks.filter(({ outcome }) => outcome !== 'passed') ?? [];
   if (review && open.length > 0 && review.findingsTicket === undefined) {
     const { no, site } = review;
+    const { name: siteName = site } = (await deps.store.registers.get(scope, 'sites', site)) ?? {};
     const findingsTicket = await openFinding(deps, scope, {
       key: `security-review/${no}`,
       site,
       run: no,
       level: 'P3',
-      ...findingTexts(
+      texts: findingTexts(
         (t) => t('findings.title', { no }),
-        (t) => t('findings.text', { site }),
+        (t) => t('findings.text', { site: siteName }),
         // Every user of the customer can read a ticket, so it names no account.
-        open.map(({ id, name = id, findings }) => `${name}: ${findings.length || '?'}`),
+        (locale) => {
+          const t = securityTexts(locale);
+          return open.map(
+            (check) => `${checkNameOf(t, check)}: ${check.findings.length || t('outcome.inconclusive')}`,
+          );
+        },
       ),
     });
     await securityReviews.update(scope, no, (old) => ({

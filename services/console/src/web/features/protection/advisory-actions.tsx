@@ -20,7 +20,7 @@ export const WriteAdvisory = () => {
   const navigate = useNavigate();
   // Kept while the page is open, so that a repeated request writes the same advisory.
   const [id] = useState(
-    () => `A-${new Date().toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-')}`,
+    () => `SA-${new Date().toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-')}`,
   );
   const { data: products = [] } = useQuery({
     ...fleetQuery,
