@@ -252,7 +252,7 @@ const ever = { from: 0, to: Number.MAX_SAFE_INTEGER };
 test('what two processes archive into one page at the same moment stands in it once', async () => {
   const tenant = freshName('tenant');
   const other = openStore({ uri });
-  const [sample] = await fc.sample(ticket, 1);
+  const [sample] = await fc.sample(ticket, { numRuns: 1 });
   if (!sample) throw new Error('no ticket was made');
   const flushes = Array.from({ length: 30 }, (_, i) => {
     const { record, event } = recordOf(tenant, { ...sample, state: 'closed', number: 1_001 + i });
@@ -274,7 +274,7 @@ test('set-up writes the index of a store that has none, and leaves a good one al
   const numbers = [await store.tickets.nextNumber(tenant), await store.tickets.nextNumber(tenant)];
   await write(
     tenant,
-    (await fc.sample(ticket, 2)).map((one, i) => ({
+    (await fc.sample(ticket, { numRuns: 2 })).map((one, i) => ({
       ...one,
       number: numbers[i] ?? 0,
       state: 'closed',

@@ -27,7 +27,7 @@ const step = fc.record({
 });
 const scenarios = await fc.sample(
   fc.noBias(fc.uniqueArray(step, { minLength: 9, maxLength: 9, selector: ({ yuan }) => yuan })),
-  3,
+  { numRuns: 3 },
 );
 
 test.each(scenarios.map((steps) => ({ steps })))(
