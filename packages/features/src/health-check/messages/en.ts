@@ -129,7 +129,7 @@ export const texts = {
   'proof': 'Signature',
   'proofLead': 'The reviewer’s electronic signature is bound to the SHA-256 of the report’s JSON file.',
   'hash': 'SHA-256',
-  'engineer': 'Engineer',
+  'signer': 'Signed by',
   'signatureId': 'Signature ID',
   'pageNumber': 'Page {page} of {pages}',
   'statement':

@@ -130,7 +130,7 @@ export const texts = {
   'proof': '签署',
   'proofLead': '审核人的电子签名与本报告 JSON 文件的 SHA-256 绑定。',
   'hash': 'SHA-256',
-  'engineer': '工程师',
+  'signer': '签署人',
   'signatureId': '签名编号',
   'pageNumber': '第 {page} 页，共 {pages} 页',
   'statement':
@@ -171,7 +171,7 @@ export const pages = {
   'run.about': '按合同的检查清单逐站点巡检。报告经签署后发送给客户。',
   'empty': '暂无巡检记录',
   'empty.vendor': '请为合同制定巡检计划，或立即巡检。',
-  'empty.customer': '工程师签署后，巡检报告将显示在这里。',
+  'empty.customer': '签署后，巡检报告将显示在这里。',
   'reports': '巡检报告',
   'plans': '巡检计划',
   'plans.none': '暂无合同。',

@@ -109,6 +109,7 @@ export const pages = {
   'course.affected': 'These affect the course. Update it, and record a new version.',
   'documents.hint': 'A revision of one of them can make the course due again.',
   'validMonths': 'Months valid',
+  'sessions.nonePlanned': 'No sessions are planned',
   'sessions.none': 'No sessions',
   'session.add': 'Plan session',
   'session.noCourse': 'There is no course yet. Add one first.',

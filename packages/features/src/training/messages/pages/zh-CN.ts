@@ -107,6 +107,7 @@ export const pages = {
   'course.affected': '以下变更影响本课程，请更新内容并登记新版本。',
   'documents.hint': '这些文件修订后，可能需要重新培训。',
   'validMonths': '有效期（月）',
+  'sessions.nonePlanned': '暂无已安排的培训',
   'sessions.none': '暂无培训场次',
   'session.add': '安排培训',
   'session.noCourse': '还没有课程，请先新建课程。',

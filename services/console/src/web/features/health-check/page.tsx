@@ -82,7 +82,7 @@ export const HealthCheckPage = () => {
           [r('customer'), nameOf('customers', check.customer)],
           [r('contract'), <SubjectLink key="contract" type="contract" id={check.contract} />],
           [r('period'), `${instant(check.from)} – ${instant(check.openedAt)}`],
-          [r('engineer'), signature && `${signature.name} · ${instant(signature.at)}`],
+          [r('signer'), signature && `${signature.name} · ${instant(signature.at)}`],
           [r('hash'), hash && <Code key="hash">{hash}</Code>],
         ]}
       />

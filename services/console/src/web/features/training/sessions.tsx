@@ -145,7 +145,7 @@ export const SessionTable = ({ course }: { course?: string }) => {
     <DataTable
       query={query}
       keyOf={({ no }) => no}
-      none={s('sessions.none')}
+      none={s('sessions.nonePlanned')}
       how={s('session.about')}
       columns={[
         [
