@@ -22,7 +22,8 @@ export const reviewWords = async (
     receivedAt,
     from: {
       address: actor.id,
-      ...(actor.name && { name: actor.name }),
+      // An API key has no name.
+      name: actor.name ?? ticket.requester.name,
       verified: true,
       identity: { customer },
     },

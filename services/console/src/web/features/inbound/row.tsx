@@ -80,7 +80,7 @@ export const MessageRow = ({ message, isCurrent }: { message: InboundMessage; is
             </Text>
           )}
         </Group>
-        <Text span size="sm" truncate translate="no">
+        <Text span size="sm" lineClamp={2} style={{ overflowWrap: 'anywhere' }} translate="no">
           {headlineOf(message)}
         </Text>
         <Group gap={6}>
