@@ -1,4 +1,5 @@
 /** Bundles the CLI and every process into a folder with the checkout's layout. Node strips no types under node_modules. */
+
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, globSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
@@ -6,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { services } from '@perennial/devstack/services';
 import { build } from 'rolldown';
 import { keepLayout } from './keep-layout.ts';
+import { optionalPackages } from './optional-packages.ts';
 
 const client = 'packages/client/src/client.ts';
 
@@ -101,7 +103,11 @@ export const bundle = async (root: string, out: string): Promise<Bundled> => {
     referenced: [...referenced],
     modules: chunks.flatMap(({ moduleIds }) => moduleIds),
     imported: [
-      ...new Set(imports.filter((id) => !own.has(id) && !isBuiltin(id) && !unused.test(id)).map(packageOf)),
+      ...new Set(
+        imports
+          .filter((id) => !own.has(id) && !isBuiltin(id) && !unused.test(id) && !optionalPackages.has(id))
+          .map(packageOf),
+      ),
     ].sort(),
   };
 };

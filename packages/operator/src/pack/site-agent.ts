@@ -1,9 +1,11 @@
 /** Bundles the site agent into one file that needs only Node, for customers' servers without npm. */
+
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, join } from 'node:path';
 import { build, type Plugin } from 'rolldown';
 import { licencesOf } from './licences.ts';
+import { optionalPackages } from './optional-packages.ts';
 
 export const siteAgentFile = 'perennial-site-agent.mjs';
 
@@ -38,7 +40,9 @@ export const bundleSiteAgent = async (root: string): Promise<string> => {
     output: { format: 'esm', codeSplitting: false, keepNames: true, comments: false },
   });
   const [{ code, fileName, moduleIds, imports, dynamicImports }] = output;
-  const outside = [...imports, ...dynamicImports].filter((id) => id !== fileName && !isBuiltin(id));
+  const outside = [...imports, ...dynamicImports].filter(
+    (id) => id !== fileName && !isBuiltin(id) && !optionalPackages.has(id),
+  );
   if (outside.length > 0)
     throw new Error(`failed to bundle the site agent: it imports ${outside.join(', ')}`);
   return `${code}\n${licencesOf(moduleIds).replace(/^/gm, '// ')}\n`;
