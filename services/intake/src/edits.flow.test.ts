@@ -12,7 +12,7 @@ const additions = `
   actions advisories agents annual-reviews approvals artefacts article-checks articles assessments
   attachments audit-grants backups changes check-sets corrections courses customers customizations dashboard-reports
   dashboards decisions diagnoses documents drills evidence health-checks improvements interface-changes junit keys
-  major-incidents manual-drills messages migration-uploads migrations monitors overrides payments problems
+  maintenance major-incidents manual-drills messages migration-uploads migrations monitors overrides payments problems
   loss outside-work renewal
   regulations remote-sessions request-types roles samples saved-replies saved-views security-incidents
   security-reviews surveys swaps ticket-rules tickets training-sessions updates upgrades visits

@@ -66,7 +66,7 @@ test('a nearly full disk keeps one ticket without any trend, until it is cleaned
     Array.from({ length: 30 }, (_, ago) => sample(ago + 2, 990, 1_000)),
   );
   expect(json).toMatchObject({ state: 'noTrend', due: true });
-  expect((await t.store.tickets.get(t.scope, json.ticket)).record.title).toContain('has reached 99 %');
+  expect((await t.store.tickets.get(t.scope, json.ticket)).record.title).toContain('使用率已达 99%');
   expect((await post('disk-flat', [sample(1, 945)])).json.ticket).toBe(json.ticket);
   expect((await post('disk-flat', [sample(0, 600)])).json).not.toHaveProperty('ticket');
 });
