@@ -104,7 +104,7 @@ const anyFile = fc
     }),
   );
 
-test('the way back has the same rows with the sides exchanged, and no rows means no difference', async () => {
+test('the reverse diff has the same rows with the sides exchanged, and no rows means no difference', async () => {
   await fc.assert(
     fc.property(anyFile, anyFile, (one, other) => {
       const [a, b] = [accepted(one), accepted(other)];

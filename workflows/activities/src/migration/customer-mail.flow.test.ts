@@ -117,7 +117,7 @@ test('a cutover that is undone after the switch asks users to check their entrie
 
 test('users follow a rollback that is cancelled, and one that completes', async () => {
   const game = play().through('hypercare');
-  // Cancelled before anybody was stopped, so nobody is mailed.
+  // Cancelled before the downtime began, so no mail is sent.
   game.say('rollback', { reason: 'wrong prices' });
   game.settle(({ step }) => (step === 'checkReverse' ? new Error('connection refused') : undefined));
   game.say('rollback', { reason: 'wrong prices' });

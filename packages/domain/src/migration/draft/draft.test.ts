@@ -124,7 +124,7 @@ test('what the check has nothing against can be carried out', async () =>
     { seed: 10, numRuns: 50 },
   ));
 
-test('tables stand in an order in which they can be loaded', async () =>
+test('tables are listed in an order in which they can be loaded', async () =>
   await fc.assert(
     fc.property(schemaPairs(), (pair) => {
       const { plan } = draftPlan(pair.source, pair.target);
