@@ -1,5 +1,7 @@
 /** Decides whether a mail really comes from the domain of its From address. */
+
 import { Resolver } from 'node:dns/promises';
+import { mailDomainOf } from '@perennial/domain/inbound/mail-domain';
 import { first, type Headers } from './headers.ts';
 import { messageBytes } from './mime.ts';
 import type { Mail } from './read.ts';
@@ -20,8 +22,6 @@ const unnamedServer = 'unnamed';
 const neteaseServers = 'netease';
 
 const maxSignatures = 10;
-
-const domainOf = (identity: string): string => identity.slice(identity.lastIndexOf('@') + 1).toLowerCase();
 
 const isAligned = (a: string, b: string): boolean =>
   a.includes('.') && b.includes('.') && (a === b || a.endsWith(`.${b}`) || b.endsWith(`.${a}`));
@@ -78,7 +78,7 @@ const serverVouches = ({ headers, from }: Mail, trusted: readonly string[]): boo
     const identity = identityOf[method]?.exec(result)?.[1];
     return identity === undefined
       ? method === 'dmarc'
-      : isAligned(domainOf(identity), domainOf(from.address));
+      : isAligned(mailDomainOf(identity), mailDomainOf(from.address));
   });
 };
 
@@ -87,9 +87,11 @@ const isSigned = async (
   { headers, from }: Mail,
   options: VerifyOptions,
 ): Promise<boolean> => {
-  const domain = domainOf(from.address);
+  const domain = mailDomainOf(from.address);
   const signatures = headers.get('dkim-signature') ?? [];
-  const signers = signatures.map((header) => domainOf(/(?:^|;)\s*d\s*=\s*([^;\s]+)/.exec(header)?.[1] ?? ''));
+  const signers = signatures.map((header) =>
+    mailDomainOf(/(?:^|;)\s*d\s*=\s*([^;\s]+)/.exec(header)?.[1] ?? ''),
+  );
   if (signatures.length > maxSignatures || !signers.some((signer) => isAligned(signer, domain))) return false;
   // Loaded on first use: it is large, and most installations trust their server's header instead.
   const { dkimVerify } = await import('mailauth/lib/dkim/verify.js');
@@ -103,7 +105,7 @@ const isSigned = async (
       (one) =>
         one.status.result === 'pass' &&
         !one.status.underSized &&
-        isAligned(domainOf(one.signingDomain ?? ''), domain),
+        isAligned(mailDomainOf(one.signingDomain ?? ''), domain),
     );
   } finally {
     clearTimeout(timer);

@@ -2,6 +2,7 @@
 
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
+import { mailDomainOf } from '../inbound/mail-domain.ts';
 import { rule } from '../input/rule.ts';
 import { registerId } from '../register/schema.ts';
 
@@ -77,8 +78,7 @@ export type ProviderRefusal = keyof typeof providerRefusals;
 
 /** Whether the provider may speak for the address: its very domain, for a subdomain may be somebody else's. */
 export const speaksFor = ({ emailDomains }: Pick<ProviderDraft, 'emailDomains'>, email: string): boolean => {
-  const domain = email.slice(email.lastIndexOf('@') + 1).toLowerCase();
-  return email.lastIndexOf('@') > 0 && emailDomains.includes(domain);
+  return email.lastIndexOf('@') > 0 && emailDomains.includes(mailDomainOf(email));
 };
 
 /** Of OpenID's EAP profile (phishing-resistant), PAPE and REFEDS: contexts that demand more than one factor. */
