@@ -1,10 +1,12 @@
 /** Deals with the messages that one address did not get: sends them again, or records that staff have passed them on. */
+
 import { idHash } from '@perennial/channels/email/trace';
 import { invalidField } from '@perennial/domain/errors';
 import { customerAudiences } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { eventsOfAction } from '@perennial/domain/ticket/record/same-action';
 import { msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
 import type { Delivery } from '@perennial/store/ports';
@@ -98,9 +100,7 @@ export const resendUndelivered = async (
   // A receipt would only promise the reply that follows it.
   for (const { id, seq } of missed.filter((one) => one.event !== 'opened' || one === last)) {
     const main = events.find((one) => one.seq === seq);
-    const action = events.filter(
-      (one) => one === main || (one.at === main?.at && one.requestId === main.requestId),
-    );
+    const action = main ? eventsOfAction(main, events) : [];
     const letter = (await lettersOf(writing, ticket, action)).find(isReader);
     if (!letter)
       throw invalidField('/to', 'noReader', msg('ticket.noLongerReader', { address: to ?? address }));

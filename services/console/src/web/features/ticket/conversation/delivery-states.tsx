@@ -1,6 +1,8 @@
 /** Whether a message has reached each of its readers. For staff only. */
+
 import { Text } from '@mantine/core';
 import type { TicketDeliveries } from '@perennial/client/client';
+import { eventsOfAction } from '@perennial/domain/ticket/record/same-action';
 import { useQuery } from '@tanstack/react-query';
 import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
@@ -18,9 +20,7 @@ export const deliveriesOf = (
   all: readonly Delivery[],
 ): Delivery[] => {
   if (event.visibility === 'internal') return [];
-  const action = events.filter(
-    (one) => one === event || (one.at === event.at && one.requestId === event.requestId),
-  );
+  const action = eventsOfAction(event, events);
   return all.filter(({ seq }) => action.some((one) => one.seq === seq));
 };
 
