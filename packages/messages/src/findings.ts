@@ -23,8 +23,8 @@ const storedFields: Readonly<Record<string, readonly string[]>> = {
   rejections: ['message'],
   reasons: ['message'],
   results: ['summary'],
-  checks: ['summary'],
-  findings: ['message', 'remedy'],
+  checks: ['summary', 'unknown'],
+  findings: ['message', 'remedy', 'detail'],
 };
 
 /** These hold a finding or what a user typed, and nothing says which. Only a known remedy in them is reworded. */

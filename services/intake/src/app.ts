@@ -88,6 +88,7 @@ export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOption
     'products',
     'requirements',
     'intended-uses',
+    'security-reviews',
     'sites/:id/test',
     'sites/:id/survey',
   ])

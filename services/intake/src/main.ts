@@ -105,7 +105,8 @@ const indexer = poll({
   onError: (err) => logger.warn({ err }, 'failed to update the search index; will retry'),
 });
 const command = ticketCommander(client, store);
-const sealer = env.AUDIT_SEALER === 'intake' ? runSealer({ ...store, master, anchors, logger }) : undefined;
+const sealer =
+  env.AUDIT_SEALER === 'intake' ? runSealer({ ...store, store, master, anchors, logger }) : undefined;
 const runs = runCommander({ store, client, dryRun: false, intakeUrl: env.INTAKE_URL }, (finding) =>
   logger.warn(finding, 'a command found its workflow lost'),
 );

@@ -17,12 +17,15 @@ const password = 'correct horse battery';
 /** Stands in for the reader, who copies the key that `init` printed. */
 const keyInOutput = "$(grep -om1 'pk_[A-Za-z0-9_-]*' output.log)";
 
+const invitationIn = (text: string): string =>
+  /http:\S+\/accept\S+/.exec(text)?.[0] ?? expect.fail(`no invitation in ${text}`);
+
 const shellBlocks = (page: string): string[] =>
   [...readFileSync(join(rootOf(), 'docs', page), 'utf8').matchAll(/^ *```sh\n(.*?)^ *```$/gms)].map(
     ([, block = '']) => block,
   );
 
-test('the manual takes a new vendor from an empty machine to a closed ticket and a restored backup', async () => {
+test('the manual takes a new vendor from an empty machine to a closed ticket, and through two restores to a bundle that verifies', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'perennial-vendor-'));
   const smtp = await smtpFarSide();
   const preamble = `set -eo pipefail
@@ -39,7 +42,10 @@ test('the manual takes a new vendor from an empty machine to a closed ticket and
       },
     );
     running.child.stdin?.end(input);
-    return (await running).stdout;
+    const { stdout } = await running.catch((error) => {
+      throw new Error(`${error.stdout}${error.stderr}`, { cause: error });
+    });
+    return stdout;
   };
   onTestFinished(async () => {
     await shell('perennial down');
@@ -51,7 +57,7 @@ test('the manual takes a new vendor from an empty machine to a closed ticket and
   expect(blocks).toHaveLength(2);
   const [firstTicket = '', colleagues = ''] = blocks;
   const printed = await shell(firstTicket.replace('pk_...', () => keyInOutput));
-  const invitation = /http:\S+\/accept\S+/.exec(printed)?.[0] ?? expect.fail(`no invitation in ${printed}`);
+  const invitation = invitationIn(printed);
   await vi.waitFor(
     async () =>
       expect(await smtp.taken()).toContainEqual(
@@ -89,9 +95,56 @@ test('the manual takes a new vendor from an empty machine to a closed ticket and
   const closed = await ticketAfter(toClosure);
   expect(closed).toMatchObject({ state: 'closed', assignee: 'li-wei' });
 
-  const [backUp = '', restore = '', startAgain = ''] = shellBlocks('start/back-up-and-restore.md').map(
-    (block) => block.replace('/mnt/backups/', 'backups/').replace('20270104T020000Z', '*'),
-  );
+  // Sun Li is the security administrator.
+  await shell(`perennial user add sun-li --name 孙丽 --email sun.li@huaxin.example
+    perennial user invite sun-li --reason "looks after security"
+    perennial user grant sun-li --role security-administrator --expires +90d --reason "looks after security"`);
+  const mailTo = (address: string, words: string) =>
+    vi.waitUntil(
+      async () =>
+        (await smtp.taken()).find((mail) => mail.recipients.includes(address) && mail.text.includes(words)),
+      { timeout: 60_000, interval: 200 },
+    );
+  const officer = await openDesk('zh-CN');
+  onTestFinished(officer.close);
+  const officerLink = invitationIn((await mailTo('sun.li@huaxin.example', '/accept#')).text);
+  const officerSecret = await acceptInvitation(officer.page, officerLink, password);
+
+  const [backUp, restore, startAgain, acknowledge, _resume, check, newMachine = ''] = shellBlocks(
+    'start/back-up-and-restore.md',
+  ).map((block) => block.replaceAll('/mnt/backups/', 'backups/').replace('20270104T020000Z', '*'));
   await shell(`mkdir backups\n${backUp}`);
-  expect(await ticketAfter(restore + startAgain)).toEqual(closed);
-}, 300_000);
+  expect(await ticketAfter(`${restore}${startAgain}`)).toEqual(closed);
+
+  // The old machine goes on after its last backup, and is then lost.
+  const withKey = `export PERENNIAL_KEY=${keyInOutput}`;
+  await shell(`rm backups/*; ${backUp}`);
+  const anchor = () => shell('find data/anchors -maxdepth 1 -type f -exec cat {} +');
+  const anchored = await anchor();
+  await shell(`${withKey}; perennial customer add --id lost --name 恒瑞 --site lost-wuxi`);
+  await vi.waitUntil(async () => (await anchor()) !== anchored, { timeout: 60_000, interval: 200 });
+  await shell('perennial down; cp -r data/anchors backups/; mv data/master-key .; rm -r data config');
+  const restored = await shell(
+    newMachine.replace('...', '"$(cat master-key)"').replace('/srv/perennial', '"$PWD/data"'),
+  );
+  expect(restored).toContain('perennial audit restored');
+  await mailTo('sun.li@huaxin.example', 'perennial audit restored');
+  await expect(shell('perennial doctor')).rejects.toThrow(/audit restored/);
+
+  const signIn = (totpSecret: string) => `${password}\n${totpCode(totpSecret, Date.now() + 30_000)}\n`;
+  const asAdministrator = 'export XDG_CONFIG_HOME="$PWD/config-admin"';
+  await shell(`${asAdministrator}; perennial login --email zhang.min@huaxin.example`, signIn(secret));
+  const [{ id: year }] = await vi.waitUntil(
+    async () => {
+      const { items } = JSON.parse(await shell(`${asAdministrator}; perennial year list --json`));
+      return items.length > 0 && items;
+    },
+    { timeout: 90_000, interval: 1_000 },
+  );
+  const exportYear = `${asAdministrator}; perennial year export ${year} --out year.tar.gz`;
+  await expect(shell(exportYear)).rejects.toThrow(/audit restored/);
+
+  await shell(`${acknowledge}`, signIn(officerSecret));
+  await shell(`${check}`);
+  await shell(`${exportYear}; mkdir year; tar -xzf year.tar.gz -C year; python3 year/verify.py`);
+}, 500_000);

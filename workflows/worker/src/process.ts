@@ -53,7 +53,7 @@ export const runProcess = async (
   await checkAtStart(logger, { MongoDB: store.checkSetUp });
   watchStore(logger, store);
   const anchors = name === 'worker' ? sealerAnchors(env.AUDIT_SEALER, outside.anchors) : undefined;
-  const sealer = anchors === undefined ? undefined : runSealer({ ...store, master, anchors, logger });
+  const sealer = anchors === undefined ? undefined : runSealer({ ...store, store, master, anchors, logger });
   const { namespace, ...connectionOptions } = temporalOptions();
 
   // What the SDK says goes the way of our own log; the process is stopped in one place, by `serve`.

@@ -1,7 +1,9 @@
 import { createHash } from 'node:crypto';
+import { requiredCourse } from '@perennial/domain/access/training';
 import { dayAt } from '@perennial/domain/time/china';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { day, openLearners } from '../testing/learners.ts';
+import { chooseSettings } from '../testing/settings.ts';
 
 let t: Awaited<ReturnType<typeof openLearners>>;
 beforeAll(async () => {
@@ -192,4 +194,22 @@ test('a repeated request adds one document, and a stale edit is refused', async 
   expect((await t.post('mei', `documents/${no}/draft`, { rev, text: 'z' })).json.code).toBe(
     'revision.conflict',
   );
+});
+
+test('in a small team, a lead’s revision is signed by the roles that the form names, and QA approves', async () => {
+  const { store, clock, scopeOf } = t.world;
+  await chooseSettings(store, { smallTeam: true });
+  const [scope, expiresAt] = [scopeOf('administrator'), clock.now + day];
+  for (const [person, role] of Object.entries({ lei: 'lead', mei: 'engineer', qiu: 'qa' })) {
+    const course = { course: requiredCourse[role], version: '1', date: clock.now };
+    await store.identity.training.add(scope, { person, ...course, expiresAt });
+    await store.identity.grants.grant(scope, { person, role, from: clock.now, expiresAt, reason: 'test' });
+  }
+  const no = await t.draft(acme);
+  const { seats } = (await t.get('lei', 'signers?roles=lead,qa&authors=lei,ann')).json;
+  expect(seats.map(({ role }) => role)).toEqual(['engineer', 'qa']);
+  await t.post('lei', `documents/${no}/submit`);
+  expect((await t.sign('mei', no)).status).toBe(200);
+  expect((await t.sign('qiu', no)).status).toBe(200);
+  expect(await statesOf(no)).toEqual(['effective']);
 });

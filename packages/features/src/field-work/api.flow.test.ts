@@ -4,9 +4,10 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { createLogger } from '@perennial/service-kit/logger';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { stepJobs } from '../testing/step-jobs.ts';
 import { aContract } from '../testing/tenant.ts';
 import { type Desk, openDesk } from '../ticket/api/testing/desk.ts';
-import { resendFieldWork } from './api/send-commands.ts';
+import { bookFieldWork, cancelUnusedSessions } from './api/send-commands.ts';
 import { hashOfReport } from './rules/visit-steps.ts';
 
 const hour = 3_600_000;
@@ -175,12 +176,13 @@ test('time is logged once although the ticket’s answers are lost, and not on a
   // With another id, as after the workflow has forgotten the first.
   const command = (workflowId, envelope) =>
     answer({ workflowId, envelope: { ...envelope, id: `${envelope.id}+` } });
-  await resendFieldWork({
+  const deps = {
     store: world.store,
     command,
     now: () => world.clock.now,
     logger: createLogger('t', 'silent'),
-  });
+  };
+  while (await stepJobs('field-work', deps, (job) => bookFieldWork(deps, job)));
   expect(await world.store.visits.get(lead, visit.id)).toMatchObject({ timeLogged: true, outbox: [] });
   expect((await ticket(no)).work).toHaveLength(1);
 
@@ -269,7 +271,7 @@ test('a session that has not started ends with its ticket', async () => {
   await ok(desk.li.post(`/tickets/${no}/cancel`, { reason: 'Solved itself' }));
   expect((await step('start')).status).toBe(409);
   const { store, clock } = desk.world;
-  await resendFieldWork({ store, now: () => clock.now });
+  await cancelUnusedSessions({ store, now: () => clock.now });
   expect((await customer.get(`/remote-sessions/${no}-R1`)).json.state).toBe('cancelled');
 });
 

@@ -10,4 +10,6 @@ export const meta = defineFeature({
     // Consent to a remote session, and sign or dispute a visit's report.
     'field-work.confirm': ['customer', 'customer-owner'],
   },
+  jobs: { 'field-work': { follows: [{ record: 'visit' }, { record: 'remote-session' }] } },
+  periodicTasks: { cancelUnusedSessions: 'reminders' },
 });

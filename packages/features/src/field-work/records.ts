@@ -17,8 +17,8 @@ const typeOf = <R extends FieldWork & { state: string }>(
   newestFirst: true,
   isPartOfTicket: true,
   labels: labelsOf(name, en, zhCN),
-  // The job that resends commands reads only open records.
   spanOf: ({ openedAt }) => ({ from: openedAt, to: openedAt + 1 }),
+  // Only an open record has a job, which sends its outbox.
   isOpen: ({ state, outbox }) => outbox.length > 0 || !finalStates.includes(state),
 });
 

@@ -1,8 +1,6 @@
 // Generated from the features by `npm run generate`. Do not edit.
-import { intakeWork as fieldWorkIntakeWork } from '../field-work/intake.ts';
 import { intakeWork as monitorIntakeWork } from '../monitor/intake.ts';
 
 export const intakeWork = [
-  fieldWorkIntakeWork,
   monitorIntakeWork,
 ];

@@ -11,6 +11,7 @@ import { jobs as collectorJobs } from '../collector/jobs.ts';
 import { jobs as contractYearJobs } from '../contract-year/jobs.ts';
 import { jobs as customizationJobs } from '../customization/jobs.ts';
 import { jobs as drillJobs } from '../drill/jobs.ts';
+import { jobs as fieldWorkJobs } from '../field-work/jobs.ts';
 import { jobs as healthCheckJobs } from '../health-check/jobs.ts';
 import { jobs as monitorJobs } from '../monitor/jobs.ts';
 import { jobs as problemJobs } from '../problem/jobs.ts';
@@ -38,6 +39,7 @@ export const jobs = [
   contractYearJobs,
   customizationJobs,
   drillJobs,
+  fieldWorkJobs,
   healthCheckJobs,
   monitorJobs,
   problemJobs,

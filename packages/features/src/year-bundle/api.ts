@@ -9,7 +9,7 @@ import type { SealKey } from '@perennial/store/ports';
 import { z } from 'zod';
 import { reviewedYear } from '../annual-review/queries/year.ts';
 import type { Routes } from '../api-deps.ts';
-import { withSealKey } from '../audit/actions/seal-key.ts';
+import { requireSealing, withSealKey } from '../audit/actions/seal-key.ts';
 import { readableFiles } from '../audit/bundle/readable.ts';
 import { sendBundle } from '../audit/bundle/send.ts';
 import { storedSource } from '../audit/bundle/stored-source.ts';
@@ -53,14 +53,14 @@ export const routes: Routes = (app, deps) => {
     statuses: { 200: 'The bundle', 503: 'The audit log is not being sealed' },
     response: 'application/gzip',
     handle: async (c, { readQuery }) => {
-      const [{ scope }, { store, master }, id] = [c.var, deps, c.req.param('id')];
+      const [{ scope }, { store }, id] = [c.var, deps, c.req.param('id')];
       const { lang } = readQuery();
       const year = await reviewedYear(store, scope, id, deps.now());
       const delivery = year && (await yearDelivery(store, year.scope, id, year.now));
       if (!year || !delivery) throw notFound(msg('contractYear.notFound', { id }));
       const { name, from, to } = year.period;
       requireCovered(scope, name, from, year.until);
-      if (!master) throw new DomainError('store.unavailable', msg('audit.noMasterKey'));
+      await requireSealing(deps, scope.tenant);
 
       const letterhead = await loadLetterhead(store, year.scope, lang);
       const of = {

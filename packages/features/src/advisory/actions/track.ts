@@ -5,17 +5,9 @@ import type { Site } from '@perennial/domain/register/schema';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { dateAt } from '@perennial/domain/time/dates';
 import type { UseCaseDeps } from '../../deps.ts';
-import {
-  attempt,
-  bilingual,
-  findingTexts,
-  protectionTexts,
-  systemScope,
-  type Text,
-  withLines,
-} from '../../protection/actions/ticket.ts';
+import { attempt, bilingual, findingTexts, systemScope } from '../../protection/actions/ticket.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
-import { localeOfSite, openFinding } from '../../ticket/actions/finding.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 import type { PatchStatus } from '../records.ts';
 import { isNamed, nextExposures, type Vulnerability } from '../rules/exposure.ts';
 import { type Assessment, assess, releasesAt } from './assess.ts';
@@ -28,7 +20,7 @@ const trackTicket = async (
 ): Promise<void> => {
   const { tenant, id, exposures, ticket, reported, episodes } = status;
   const scope = systemScope(tenant);
-  const key = `patch/${id}/${episodes + 1}`;
+  const fingerprint = `patch/${id}/${episodes + 1}`;
   const save = (action: string, changed: Partial<PatchStatus>) =>
     deps.store.patchStatuses.update(scope, id, (old) =>
       old.episodes === episodes ? { record: { ...old, ...changed }, action } : undefined,
@@ -38,18 +30,13 @@ const trackTicket = async (
     .toSorted((a, b) => a.dueAt - b.dueAt);
   if (open.length === 0 && ticket !== undefined) {
     await endSystemTicket(deps, scope, ticket, {
-      id: `${key}/ended`,
+      id: `${fingerprint}/ended`,
       reason: bilingual((t) => t('patch.done', { site: site.name })),
     });
     await save('cleared', { ticket: undefined, reported: [], episodes: episodes + 1 });
   }
   const fresh = open.filter(({ advisory }) => !reported.includes(advisory));
   if (fresh.length === 0) return;
-  // Somebody has closed the ticket without an upgrade, so a new advisory needs a new one.
-  if (ticket !== undefined && !(await deps.store.tickets.findByFingerprint(scope, key))) {
-    const next = await save('ticket-closed', { ticket: undefined, reported: [], episodes: episodes + 1 });
-    return next && trackTicket(deps, vulnerabilities, site, next);
-  }
   const found = fresh.map(({ advisory, dueAt }) => ({
     advisory,
     dueAt,
@@ -58,25 +45,19 @@ const trackTicket = async (
   const lines = found.map(
     ({ advisory, dueAt, summary = '' }) => `${dateAt(site.timeZone, dueAt)} ${advisory} ${summary}`,
   );
-  const text: Text = (t) => t('patch.text', { site: site.name });
-  if (ticket !== undefined)
-    await endSystemTicket(deps, scope, ticket, {
-      id: `${key}/${textHash(lines.join()).slice(0, 16)}`,
-      reason: '',
-      update: withLines(text(protectionTexts(await localeOfSite(deps, scope, id))), lines),
-    });
-  const level = found.some(({ severity }) => severity === 'critical') ? 'P2' : 'P3';
-  const title: Text = (t) => t('patch.title', { site: site.name });
   await save('reported', {
-    ticket:
-      ticket ??
-      (await openFinding(deps, scope, {
-        key,
-        site: id,
-        run: 'advisories',
-        level,
-        texts: findingTexts(title, text, () => lines),
-      })),
+    ticket: await openFinding(deps, scope, {
+      key: `${fingerprint}/${textHash(lines.join()).slice(0, 16)}`,
+      fingerprint,
+      site: id,
+      run: 'advisories',
+      level: found.some(({ severity }) => severity === 'critical') ? 'P2' : 'P3',
+      texts: findingTexts(
+        (t) => t('patch.title', { site: site.name }),
+        (t) => t('patch.text', { site: site.name }),
+        () => lines,
+      ),
+    }),
     reported: open.map(({ advisory }) => advisory),
   });
 };

@@ -16,8 +16,8 @@ export type SealerDeps = {
   logger: Logger;
   /** The newest checkpoints, held outside the store. Default: in memory. */
   anchors?: Anchors | undefined;
-  /** Receives an event when a log has lost entries that were signed. */
-  securityEvents?: WatchDeps['securityEvents'];
+  /** Where a log that has lost signed entries is reported. */
+  store?: WatchDeps['store'];
   /** Without it, the sealer polls. */
   queues?: QueueRepository;
 };

@@ -1,19 +1,26 @@
-import { systemActor } from '@perennial/domain/scope/rules';
+import { textHash } from '@perennial/domain/hash/text';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { isRealVendor } from '@perennial/domain/vendor/scratch';
+import { mailMessages } from '@perennial/messages/mail';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { Anchors } from '@perennial/store/audit/anchors';
 import { coversAnchor } from '@perennial/store/audit/covers-anchor';
+import { notify } from '@perennial/store/delivery/notify';
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { SealKey } from '@perennial/store/ports';
 import type { Store } from '../../store.ts';
 
+type ReportStore = Pick<Store, 'securityEvents' | 'deliveries' | 'registers'>;
+
 export type WatchDeps = {
   seals: Pick<Store['seals'], 'standing'>;
-  securityEvents?: Pick<Store['securityEvents'], 'record'>;
+  /** Where a loss is reported. Without it, the loss is only logged. */
+  store?: ReportStore;
   anchors: Anchors;
   logger: Logger;
 };
 
-export const lossRemedy =
+const lossRemedy =
   'the store seems to be restored from an older backup: the audit log lacks what its newest checkpoint covers, and nothing is sealed until that is acknowledged; bring the newest backup back, or POST /v1/audit/restored (perennial audit restored)';
 
 export type Watch = {
@@ -21,7 +28,32 @@ export type Watch = {
   isWhole(tenant: string, key: SealKey): Promise<boolean>;
 };
 
-export const createWatch = ({ seals, securityEvents, anchors, logger }: WatchDeps): Watch => {
+/** Each lost checkpoint is mailed once, to those who can acknowledge the loss or appoint somebody who can. */
+const reportLoss = async (store: ReportStore, tenant: string, checkpoint: string): Promise<void> => {
+  const scope: Scope = { tenant, actor: systemActor, requestId: 'sealer' };
+  await store.securityEvents.record(scope, {
+    kind: 'integrity-failure',
+    detail: { what: 'restored-unnamed' },
+    gather: { by: 'restored-unnamed', occurrences: 1 },
+  });
+  const roles = ['security-administrator', 'administrator'];
+  await store.deliveries.queue(
+    notify({
+      id: `sealing/${tenant}/${textHash(checkpoint).slice(0, 16)}`,
+      tenant,
+      event: 'reminder',
+      about: 'audit',
+      now: Date.now(),
+      to: await findRecipients(store, scope, { of: [null], roles }),
+      text: ({ locale }) => {
+        const t = mailMessages(locale);
+        return { subject: t('sealingStopped.subject'), text: t('sealingStopped.text') };
+      },
+    }),
+  );
+};
+
+export const createWatch = ({ seals, store, anchors, logger }: WatchDeps): Watch => {
   const reported = new Set<string>();
   return {
     async isWhole(tenant, key) {
@@ -33,14 +65,7 @@ export const createWatch = ({ seals, securityEvents, anchors, logger }: WatchDep
       }
       if (!reported.has(tenant)) {
         logger.error({ tenant, checkpoint: note }, lossRemedy);
-        await securityEvents?.record(
-          { tenant, actor: systemActor, requestId: 'sealer' },
-          {
-            kind: 'integrity-failure',
-            detail: { what: 'restored-unnamed' },
-            gather: { by: 'restored-unnamed', occurrences: 1 },
-          },
-        );
+        if (store) await reportLoss(store, tenant, note);
         reported.add(tenant);
       }
       return false;

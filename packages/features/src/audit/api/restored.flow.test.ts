@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { personRow } from '@perennial/domain/register/schema';
 import type { Role } from '@perennial/domain/scope/rules';
 import { createLogger } from '@perennial/service-kit/logger';
 import { type Anchors, fileAnchors } from '@perennial/store/audit/anchors';
@@ -39,10 +40,7 @@ const securityEvents = () => world.store.securityEvents;
 const sealUntil = async (done: () => Promise<void>) => {
   // The lease of the one before has run out.
   world.clock.now += 2_000;
-  const sealer = runSealer(
-    { seals: seals(), securityEvents: securityEvents(), master, anchors: anchors(), logger },
-    20,
-  );
+  const sealer = runSealer({ seals: seals(), store: world.store, master, anchors: anchors(), logger }, 20);
   await vi.waitFor(done, { timeout: 30_000, interval: 50 });
   await sealer.stop();
 };
@@ -92,6 +90,18 @@ test('a restored store is seen at the start, sealed no more, acknowledged, and g
   expect(await checkpoint()).toBe(early);
 
   await write('e');
+  const officer = {
+    id: 'sec',
+    name: 'Sec',
+    roles: ['security-administrator'],
+    contacts: { email: 'sec@n.example' },
+  };
+  await world.store.registers.put(
+    world.scopeOf('administrator'),
+    'people',
+    [personRow.parse(officer)],
+    'test',
+  );
   await sealUntil(async () => {
     const { items } = await securityEvents().list(world.scopeOf('administrator'), {
       kind: 'integrity-failure',
@@ -99,6 +109,9 @@ test('a restored store is seen at the start, sealed no more, acknowledged, and g
     });
     expect(items).toMatchObject([{ state: 'open', detail: { what: 'restored-unnamed' } }]);
   });
+  expect((await world.store.deliveries.list(world.scopeOf('lead'), { limit: 9 })).items).toMatchObject([
+    { address: 'sec@n.example', payload: { text: expect.stringContaining('perennial audit restored') } },
+  ]);
   expect(await seals().waiting()).toContain('north');
   expect(await checkpoint()).toBe(early);
   expect(await verify()).toMatchObject({ ok: false, bad: { what: 'the checkpoint kept before' } });

@@ -6,6 +6,7 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { msg } from '@perennial/messages/message';
 import { inBothLanguages } from '@perennial/messages/translate';
+import { registeredName } from '@perennial/store/register/name';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
 import { openFinding } from '../../ticket/actions/finding.ts';
@@ -66,7 +67,8 @@ const openAlarm = async (
   );
   const state = found.state === 'full' ? 'full' : found.expected === undefined ? 'high' : 'near';
   const percent = Math.floor((100 * (found.peak ?? 0)) / (found.limit ?? Infinity));
-  const words = { site, resource, value, limit, date, earliest, latest, percent };
+  const name = await registeredName(deps.store, scope, 'sites', site);
+  const words = { site: name, resource, value, limit, date, earliest, latest, percent };
   return openFinding(deps, scope, {
     key: `capacity/${id}/${alarms + 1}`,
     site,

@@ -12,7 +12,13 @@ import type { TrainingDeps } from '../../training/actions/deps.ts';
 import { trainingMessages } from '../../training/messages.ts';
 import { textOf } from '../queries/content.ts';
 import { asOf, giveBack, withSubmission } from '../rules/steps.ts';
-import { type ControlledDocument, latestOf, revisionSubject, type Submission } from '../rules.ts';
+import {
+  type ControlledDocument,
+  latestOf,
+  revisionSubject,
+  type Submission,
+  signerRoles,
+} from '../rules.ts';
 import { revisionSummary } from '../summary.ts';
 
 type Deps = Pick<TrainingDeps, 'store' | 'now'>;
@@ -50,6 +56,22 @@ export const approvalDraft = (
       barred: [...authors, ...(review ? [review.by] : [])],
     },
   };
+};
+
+type Signers = Pick<Submission, 'reviewer' | 'approver'>;
+
+/** A small team's substitutes are chosen for both stages together, so that the review does not use up the approver. */
+export const signersOf = async (
+  { store }: Deps,
+  { tenant, actor }: Scope,
+  document: Document,
+  { reviewer, approver }: Signers,
+): Promise<Signers> => {
+  const check = await store.approvals.signerCheck(tenant);
+  const seats = [reviewer, approver].map((role) => ({ role, count: 1 }));
+  const { policy } = check({ ...policies.document, seats, barred: latestOf(document).authors }, actor.id);
+  const roles = policy.seats.flatMap(({ role }) => signerRoles.filter((one) => one === role));
+  return { reviewer: roles[0] ?? reviewer, approver: roles.at(-1) ?? approver };
 };
 
 const nextOf = async (deps: Deps, scope: Scope, old: Document): Promise<Edit<Document> | undefined> => {

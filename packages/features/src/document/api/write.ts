@@ -11,7 +11,7 @@ import { openCauses } from '../../training/actions/causes.ts';
 import { requireKnown } from '../../training/actions/references.ts';
 import { distribute, requestOf } from '../../training/api/index.ts';
 import { createDocument, editedDocument, storeDraft } from '../actions/draft.ts';
-import { followDocument } from '../actions/follow.ts';
+import { followDocument, signersOf } from '../actions/follow.ts';
 import { documentEdit, documentSettings, newDocument, stepBodies } from '../model.ts';
 import { textOf } from '../queries/content.ts';
 import { destroy, discard, recall, review, submit, withdraw, withSettings } from '../rules/steps.ts';
@@ -103,8 +103,8 @@ export const writeRoutes: Routes = (app, deps) => {
   addStep(
     ['submit', 'submitted', 'document.write', 'Submit the draft for a signed review and approval'],
     stepBodies.submit,
-    async (old, { reviewer, approver }, stamp, scope) =>
-      submit(old, await storeDraft(deps, scope, old), { reviewer, approver }, stamp),
+    async (old, chosen, stamp, scope) =>
+      submit(old, await storeDraft(deps, scope, old), await signersOf(deps, scope, old, chosen), stamp),
   );
   addStep(
     ['recall', 'recalled', 'document.write', 'Make a submitted revision that is not in effect a draft again'],

@@ -5,9 +5,9 @@ import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import type { UseCaseDeps } from '../../deps.ts';
 import { draftOf } from '../../protection/actions/signature.ts';
-import { findingTexts, systemScope } from '../../protection/actions/ticket.ts';
+import { bilingual, findingTexts, systemScope } from '../../protection/actions/ticket.ts';
 import { recoveryTexts } from '../../protection/messages.ts';
-import { openFinding } from '../../ticket/actions/finding.ts';
+import { endFinding, openFinding } from '../../ticket/actions/finding.ts';
 import { type Drill, type DrillReport, drill as type } from '../records.ts';
 import { reportApproval } from '../rules/approvals.ts';
 import { stepsOf } from '../rules/checks.ts';
@@ -63,9 +63,18 @@ export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> =
       ),
       { idempotency: 'hash' },
     );
-    if (outcome !== 'passed' && drill.ticket === undefined) {
+    const fingerprint = `drill/site/${drill.site}`;
+    if (outcome === 'passed')
+      await endFinding(
+        deps,
+        scope,
+        fingerprint,
+        bilingual((t) => t('drill.passed', { no })),
+      );
+    else if (drill.ticket === undefined) {
       const ticket = await openFinding(deps, scope, {
         key: `drill/${no}`,
+        fingerprint,
         site: drill.site,
         run: no,
         level: outcome === 'failed' ? 'P2' : 'P3',

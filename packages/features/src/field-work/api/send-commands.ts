@@ -1,5 +1,7 @@
 /** Sends the commands that remote sessions and visits have queued for their tickets. */
 
+import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { DomainError, httpStatus } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
@@ -12,6 +14,8 @@ import { findTicket } from '../../ticket/api/index.ts';
 import { arrivalClock, type FieldWork, type QueuedCommand, type RemoteSession } from '../rules.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'command' | 'now' | 'logger'>;
+
+const retryMs = 30_000;
 
 /** Returns what the ticket's answer adds to the record. */
 const sendOne = async (
@@ -65,7 +69,7 @@ export const sendCommands = async <R extends FieldWork>(
 };
 
 /** A consent must not outlive its ticket, nor a request stay in the customer's portal. */
-const cancelUnusedSessions = async ({ store, now }: Deps): Promise<void> => {
+export const cancelUnusedSessions = async ({ store, now }: Deps): Promise<void> => {
   const isUnused = ({ state }: RemoteSession): boolean => state === 'requested' || state === 'consented';
   for (const { tenant, id, ticket } of (await store.remoteSessions.allOpen()).filter(isUnused)) {
     const scope: Scope = { tenant, actor: systemActor, requestId: id };
@@ -79,13 +83,16 @@ const cancelUnusedSessions = async ({ store, now }: Deps): Promise<void> => {
   }
 };
 
-/** Sends what an outage or a crash left queued, and cancels the unused sessions of ended tickets. */
-export const resendFieldWork = async (deps: Deps): Promise<false> => {
-  const resend = async <R extends FieldWork>(records: RecordRepository<R>): Promise<void> => {
-    for (const record of await records.allOpen()) await sendCommands(deps, records, record);
+/** The request that queues a command sends it at once, so the job has work only after an outage or a crash. */
+export const bookFieldWork = async (deps: Deps, job: Job): Promise<JobProgress> => {
+  const { store, now } = deps;
+  const scope: Scope = { tenant: job.tenant, actor: systemActor, requestId: job.id };
+  const isBooked = async <R extends FieldWork>(records: RecordRepository<R>): Promise<boolean> => {
+    const record = await records.get(scope, job.id);
+    return !record || (await sendCommands(deps, records, record)).outbox.length === 0;
   };
-  await resend(deps.store.visits);
-  await resend(deps.store.remoteSessions);
-  await cancelUnusedSessions(deps);
-  return false;
+  await store.jobs.setDue('field-work', job, now() + dayMs);
+  if ((await isBooked(store.visits)) && (await isBooked(store.remoteSessions))) return jobDone;
+  await store.jobs.setDue('field-work', job, now() + retryMs);
+  return { status: 'Failed to update the ticket; will retry' };
 };

@@ -8,10 +8,10 @@ import { msg } from '@perennial/messages/message';
 import { inBothLanguages } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
 import { findPerson, nameOf } from '../../people/actions/name-of.ts';
-import { openFinding } from '../../ticket/actions/finding.ts';
+import { endFinding, openFinding } from '../../ticket/actions/finding.ts';
 import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import type { ActionRequest } from '../model.ts';
-import type { FindingAction, HealthCheck } from '../rules.ts';
+import type { FindingAction, HealthCheck, SiteResult } from '../rules.ts';
 import { monitoringOf } from './evidence.ts';
 
 /** The mean response time since `from`, over a day at most. */
@@ -26,6 +26,20 @@ const responseSince = async (
     to: now(),
   });
   return responseMs === null ? undefined : Math.round(responseMs);
+};
+
+const fingerprintOf = (site: string, item: string): string => `health-check/site/${site}/${item}`;
+
+/** Ends the tickets of earlier checks for the items that pass now. */
+export const endPassedItems = async (
+  deps: UseCaseDeps,
+  scope: Scope,
+  no: string,
+  { site, items }: SiteResult,
+): Promise<void> => {
+  const reason = inBothLanguages(healthCheckMessages, ' / ', (t) => t('passedAgain', { no }));
+  for (const { id } of items.filter(({ outcome }) => outcome === 'passed'))
+    await endFinding(deps, scope, fingerprintOf(site, id), reason);
 };
 
 /** A finding gets one action of each kind. A repeat changes nothing. */
@@ -58,6 +72,7 @@ export const actOnFinding = async (
     const requester = { name: await nameOf(store, scope, scope.actor.id) };
     return openFinding(deps, scope, {
       key: `health-check/${no}/${site}/${id}`,
+      fingerprint: fingerprintOf(site, id),
       site,
       run: no,
       texts: (locale) => ({

@@ -12,7 +12,7 @@ import { healthCheckMessages } from '../messages.ts';
 import { reportText } from '../rules/report.ts';
 import { countOutcomes, type HealthCheck, healthCheckSubject } from '../rules.ts';
 import { healthCheckSummary } from '../summary.ts';
-import { measureFinishedTunings } from './actions.ts';
+import { endPassedItems, measureFinishedTunings } from './actions.ts';
 import { checkSite } from './check-site.ts';
 import { reportDeliveries } from './deliveries.ts';
 import { drawOf } from './open.ts';
@@ -113,6 +113,7 @@ export const stepHealthCheck = async (deps: HealthCheckDeps, job: Job): Promise<
     return jobDone;
   }
   const result = await checkSite(deps, scope, check, site);
+  await endPassedItems(deps, scope, check.no, result);
   await store.healthChecks.update(scope, check.no, (old) =>
     old.results.length === done
       ? { record: { ...old, results: [...old.results, result] }, action: 'site-checked' }

@@ -132,6 +132,7 @@ export const texts = {
   'signer': 'Signed by',
   'signatureId': 'Signature ID',
   'pageNumber': 'Page {page} of {pages}',
+  'passedAgain': 'This item has passed in health check {no}.',
   'statement':
     'I have reviewed health check {no} for {customer} (passed: {passed}, findings: {failed}, inconclusive: {inconclusive}) and release its report to the customer.',
 

@@ -133,6 +133,7 @@ export const texts = {
   'signer': '签署人',
   'signatureId': '签名编号',
   'pageNumber': '第 {page} 页，共 {pages} 页',
+  'passedAgain': '该检查项已在巡检 {no} 中通过。',
   'statement':
     '本人已审核 {customer} 的巡检 {no}（正常 {passed} 项，异常 {failed} 项，无法判定 {inconclusive} 项），同意将报告发送给客户。',
 

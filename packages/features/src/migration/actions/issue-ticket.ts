@@ -1,7 +1,7 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { IssueTask } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
-import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
+import { endSystemTicket, giveSystemCommand } from '../../ticket/actions/end-system-ticket.ts';
 import { openFinding } from '../../ticket/actions/finding.ts';
 
 export const openIssue = (deps: UseCaseDeps, scope: Scope, task: IssueTask): Promise<string> => {
@@ -26,9 +26,15 @@ const runIsOver = (no: string): string =>
 export const endIssue = async (deps: UseCaseDeps, scope: Scope, task: IssueTask): Promise<void> => {
   const { ticket, no, issue, time } = task;
   if (ticket === undefined) return;
-  await endSystemTicket(deps, scope, ticket, {
-    id: `gone:${no}/${issue.kind}/${issue.about}/${time}`,
-    reason: `${no}: 问题已消除 / The problem no longer blocks or delays the migration`,
-    ...(issue.kind === 'requirement' ? { update: runIsOver(no) } : {}),
-  });
+  const id = `gone:${no}/${issue.kind}/${issue.about}/${time}`;
+  if (issue.kind !== 'requirement') {
+    const reason = `${no}: 问题已消除 / The problem no longer blocks or delays the migration`;
+    return endSystemTicket(deps, scope, ticket, { id, reason });
+  }
+  const found = await deps.store.tickets.get(scope, ticket);
+  if (found?.archived === false)
+    await giveSystemCommand(deps, scope, found.record, id, 'updates', {
+      text: runIsOver(no),
+      visibility: 'public',
+    });
 };

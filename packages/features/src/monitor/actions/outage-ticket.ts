@@ -11,10 +11,8 @@ import type { CommandName } from '@perennial/domain/ticket/rules';
 import { isUnresolved } from '@perennial/domain/ticket/rules';
 import { everyItem } from '@perennial/store/every-item';
 import type { UseCaseDeps } from '../../deps.ts';
-import { isOver } from '../../ticket/actions/end-system-ticket.ts';
-import { envelopeOf } from '../../ticket/actions/envelope.ts';
+import { giveSystemCommand } from '../../ticket/actions/end-system-ticket.ts';
 import { localeOfSite, openFinding } from '../../ticket/actions/finding.ts';
-import { giveCommand } from '../../ticket/actions/give-command.ts';
 import { siteHistory } from '../../ticket/queries/site-history.ts';
 import { outageTexts } from './outage-text.ts';
 
@@ -140,16 +138,8 @@ export const noteOnTicket = async (context: Context, outage: Outage): Promise<vo
     step: string,
     body: CommandBodies[N],
   ): Promise<void> => {
-    if (!found || found.archived) return;
-    const head = {
-      id: `outage/${outage.id}/${step}`,
-      actor: scope.actor,
-      receivedAt: deps.now(),
-      requestId: scope.requestId,
-    };
-    await giveCommand(deps, found.record, envelopeOf(name, head, body)).catch((e: unknown) => {
-      if (!isOver(e)) throw e;
-    });
+    if (found?.archived === false)
+      await giveSystemCommand(deps, scope, found.record, `outage/${outage.id}/${step}`, name, body);
   };
   if (due.raise && found && level < found.record.level)
     await give('priority', level, { level, reason: texts.raised() });

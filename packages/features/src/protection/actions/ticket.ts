@@ -21,7 +21,7 @@ export const systemScope = (tenant: string): Scope => ({
   requestId: 'protection',
 });
 
-export const withLines = (text: string, lines: readonly string[]): string =>
+const withLines = (text: string, lines: readonly string[]): string =>
   shorten([text, '', ...lines].join('\n').trim(), 7_000);
 
 export const findingTexts =

@@ -300,6 +300,7 @@ export const mail = {
     'I have reviewed the report of the manual drill {no} at site {site} ({hash}). By the entered figures, it {outcome, select, passed {passed} other {failed}}.',
   'drill.overdueTitle': 'A drill at {site} is overdue',
   'drill.overdueText': 'A drill at {site} was due on {date}, and none has passed since.',
+  'drill.passed': 'Drill {no} has passed.',
   'drill.notDue': 'No drill is due any more.',
   'agent.title': '{site} is not being monitored',
   'agent.text':
@@ -307,6 +308,7 @@ export const mail = {
   'agent.back': 'Site agent {id} is reporting again.',
   'findings.title': 'Findings of security review {no}',
   'findings.text': 'These checks at {site} have findings or could not run. The review has the details.',
+  'findings.none': 'Security review {no} has no findings.',
   'accounts.sign':
     'I have reviewed every account of site {site} ({no}). I confirm {confirmed} and revoke {revoked}.',
   'revoke.title': 'Revoke accounts at {site}',

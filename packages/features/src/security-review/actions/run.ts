@@ -1,9 +1,10 @@
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
+import { registeredName } from '@perennial/store/register/name';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { RunCheck } from '../../drill/actions/run.ts';
-import { findingTexts, systemScope } from '../../protection/actions/ticket.ts';
+import { bilingual, findingTexts, systemScope } from '../../protection/actions/ticket.ts';
 import { checkNameOf, securityTexts } from '../../protection/messages.ts';
-import { openFinding } from '../../ticket/actions/finding.ts';
+import { endFinding, openFinding } from '../../ticket/actions/finding.ts';
 import type { ReviewCheck, SecurityReview } from '../records.ts';
 import {
   accountsCheck,
@@ -35,7 +36,46 @@ const examine = async ({ store }: UseCaseDeps, run: RunCheck, { tenant, site }: 
   return { accounts, checks: [...judged, check] };
 };
 
-/** Runs a review's checks, and opens one ticket for all that did not pass. Safe to repeat. */
+/** A site has one ticket for the checks that did not pass, until a review passes them all. */
+const trackFindings = async (deps: UseCaseDeps, review: SecurityReview): Promise<void> => {
+  const { tenant, no, site, checks } = review;
+  if (checks.length === 0 || review.findingsTicket !== undefined) return;
+  const scope = systemScope(tenant);
+  const fingerprint = `security-review/site/${site}`;
+  const open = checks.filter(({ outcome }) => outcome !== 'passed');
+  if (open.length === 0)
+    return endFinding(
+      deps,
+      scope,
+      fingerprint,
+      bilingual((t) => t('findings.none', { no })),
+    );
+  const siteName = await registeredName(deps.store, scope, 'sites', site);
+  const findingsTicket = await openFinding(deps, scope, {
+    key: `security-review/${no}`,
+    fingerprint,
+    site,
+    run: no,
+    level: 'P3',
+    texts: findingTexts(
+      (t) => t('findings.title', { no }),
+      (t) => t('findings.text', { site: siteName }),
+      // Every user of the customer can read a ticket, so it names no account.
+      (locale) => {
+        const t = securityTexts(locale);
+        return open.map(
+          (check) => `${checkNameOf(t, check)}: ${check.findings.length || t('outcome.inconclusive')}`,
+        );
+      },
+    ),
+  });
+  await deps.store.securityReviews.update(scope, no, (old) => ({
+    record: { ...old, findingsTicket },
+    action: 'ticket-opened',
+  }));
+};
+
+/** Runs a review's checks, and reports their findings. Safe to repeat. */
 export const runReview = async (deps: UseCaseDeps, run: RunCheck, job: Job): Promise<JobProgress> => {
   const { securityReviews, reviewRuns, jobs } = deps.store;
   const scope = systemScope(job.tenant);
@@ -48,32 +88,7 @@ export const runReview = async (deps: UseCaseDeps, run: RunCheck, job: Job): Pro
       old.state === 'running' ? { record: { ...old, ...found, state }, action: 'checked' } : undefined,
     );
   }
-  const open = review?.checks.filter(({ outcome }) => outcome !== 'passed') ?? [];
-  if (review && open.length > 0 && review.findingsTicket === undefined) {
-    const { no, site } = review;
-    const { name: siteName = site } = (await deps.store.registers.get(scope, 'sites', site)) ?? {};
-    const findingsTicket = await openFinding(deps, scope, {
-      key: `security-review/${no}`,
-      site,
-      run: no,
-      level: 'P3',
-      texts: findingTexts(
-        (t) => t('findings.title', { no }),
-        (t) => t('findings.text', { site: siteName }),
-        // Every user of the customer can read a ticket, so it names no account.
-        (locale) => {
-          const t = securityTexts(locale);
-          return open.map(
-            (check) => `${checkNameOf(t, check)}: ${check.findings.length || t('outcome.inconclusive')}`,
-          );
-        },
-      ),
-    });
-    await securityReviews.update(scope, no, (old) => ({
-      record: { ...old, findingsTicket },
-      action: 'ticket-opened',
-    }));
-  }
+  if (review) await trackFindings(deps, review);
   await jobs.finish('security-review', job);
   return jobDone;
 };

@@ -2,6 +2,7 @@
 
 import type { ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
+import { english } from '@perennial/messages/message';
 import type { BackupPolicy } from '../../backup-policy/records.ts';
 import { maxAccounts, type SecuritySettings } from '../model.ts';
 import type { Account, ReviewCheck } from '../records.ts';
@@ -61,7 +62,7 @@ export const readFindings = (
   );
   const unknown = rows.filter(([subject]) => subject === null).map(([, detail]) => detail ?? 'NULL');
   return {
-    ...checked(id, findings, unknown.length === 0 ? undefined : cell(unknown.join(' '), 1_000)),
+    ...checked(id, findings, unknown.length === 0 ? undefined : cell(unknown.join('\n'), 1_000)),
     name,
     truncated,
   };
@@ -69,22 +70,24 @@ export const readFindings = (
 
 export const backupEncryption = (policy: BackupPolicy | undefined): ReviewCheck => {
   const { encrypted, backups } = policy?.evidence ?? {};
-  const findings = encrypted === false ? [{ subject: backups?.[0]?.id ?? '', detail: 'not encrypted' }] : [];
+  const findings =
+    encrypted === false
+      ? [{ subject: backups?.[0]?.id ?? '', detail: english('securityReview.notEncrypted') }]
+      : [];
   return checked(
     'backup-encryption',
     findings,
-    encrypted === undefined ? 'No backup report says whether backups are encrypted.' : undefined,
+    encrypted === undefined ? english('securityReview.encryptionUnknown') : undefined,
   );
 };
 
 const accountsFault = ({ outcome, rows = [], truncated, evidence }: ProbeResult): string | undefined => {
   if (outcome !== 'ok') return evidence;
-  if (truncated) return `There are more than ${maxAccounts} accounts.`;
-  return rows.some(([name]) => name) ? undefined : 'The query returned no accounts.';
+  if (truncated) return english('securityReview.tooManyAccounts', { max: maxAccounts });
+  return rows.some(([name]) => name) ? undefined : english('securityReview.noAccounts');
 };
 
-const notMapped =
-  "The ERP's own accounts were not checked. Set the `accounts` query in the security policy or the product file.";
+const notMapped = english('securityReview.erpAccountsUnchecked');
 
 /** Completes the default `shared-accounts` check, whose query sees only database roles. Other checks are returned as they are. */
 export const withErpAccounts = (
@@ -104,7 +107,7 @@ export const withErpAccounts = (
   );
   return {
     ...check,
-    ...checked(check.id, findings.slice(0, maxFindings), unknown.length > 0 ? unknown.join(' ') : undefined),
+    ...checked(check.id, findings.slice(0, maxFindings), unknown.length > 0 ? unknown.join('\n') : undefined),
     ...(findings.length > maxFindings && { truncated: true }),
   };
 };

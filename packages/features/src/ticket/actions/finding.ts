@@ -2,9 +2,10 @@
 
 import type { Scope } from '@perennial/domain/scope/rules';
 import { shorten } from '@perennial/domain/text/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Locale } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
-import { endSystemTicket } from './end-system-ticket.ts';
+import { endSystemTicket, giveSystemCommand } from './end-system-ticket.ts';
 import { moduleOf } from './module-of.ts';
 import { type OpenRequest, openTicket } from './open-ticket.ts';
 
@@ -29,19 +30,38 @@ export const localeOfSite = async ({ store }: UseCaseDeps, scope: Scope, id: str
   return (site && (await store.registers.get(scope, 'customers', site.customer)))?.locale ?? 'zh-CN';
 };
 
-/** Returns the number of the cause's open ticket, or of a new one, which is mailed to its group. */
+/** A new occurrence is added to its cause's ticket, and raises the level if it is more serious. */
+const addOccurrence = async (
+  deps: UseCaseDeps,
+  scope: Scope,
+  ticket: TicketRecord,
+  { key, level = ticket.level }: Pick<Finding, 'key' | 'level'>,
+  { title, description, levelReason = title }: FindingTexts,
+): Promise<void> => {
+  if (level < ticket.level)
+    await giveSystemCommand(deps, scope, ticket, `${key}/level`, 'priority', { level, reason: levelReason });
+  await giveSystemCommand(deps, scope, ticket, key, 'updates', {
+    text: `${title}\n${description}`,
+    visibility: 'public',
+  });
+};
+
+/** Returns the number of the cause's open ticket, or of a new one. Either way, its staff are mailed once. */
 export const openFinding = async (
   deps: UseCaseDeps,
   scope: Scope,
   { key, module, texts, ...finding }: Finding,
 ): Promise<string> => {
   const { store, now } = deps;
-  const { fingerprint = finding.run && key } = finding;
-  const known =
-    (fingerprint && (await store.tickets.findByFingerprint(scope, fingerprint))) ||
-    (await store.tickets.findRequest(scope, key));
+  const known = await store.tickets.findRequest(scope, key);
   if (known) return known.no;
+  const { fingerprint = finding.run && key } = finding;
+  const open = fingerprint ? await store.tickets.findByFingerprint(scope, fingerprint) : undefined;
   const { title, ...rest } = texts(await localeOfSite(deps, scope, finding.site));
+  if (open) {
+    await addOccurrence(deps, scope, open, { key, ...finding }, { title, ...rest });
+    return open.no;
+  }
   const request: OpenRequest = {
     type: 'alert',
     channel: 'alert',

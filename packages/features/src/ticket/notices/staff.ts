@@ -51,7 +51,7 @@ export const staffResolver = (registers: RegisterRepository, scope: Scope, row: 
     // What was meant for somebody who has left must reach somebody else. So must a customer's message, and a finding, which has no clock.
     const isNeeded =
       ids.length > 0 ||
-      (audience === 'group' && row.event.kind === 'opened' && row.record.run !== undefined) ||
+      (audience === 'group' && (row.record.run !== undefined || row.record.type === 'alert')) ||
       (audience === 'assignee' &&
         (fromCustomer.includes(row.event.kind) || row.event.data.isMissed === true)) ||
       (audience === 'lead' && row.event.kind === 'accepted');

@@ -45,6 +45,12 @@ const feedbackRow = ({ kind, data: { rating, note } }: TicketEvent): Row => {
   return note ? { assignee: 'email' } : {};
 };
 
+/** A finding that occurs again reaches those who work on its ticket. */
+const recurrenceRow = ({ kind, actor }: TicketEvent, { run, type, assignee }: TicketRecord): Row => {
+  if (kind !== 'update-posted' || actor.kind !== 'system' || run === undefined || type !== 'alert') return {};
+  return assignee === undefined ? { group: 'email' } : { assignee: 'email' };
+};
+
 /**
  * A finding is the vendor's own work, so the customer is mailed only if it is urgent or late, or somebody acts on it. A
  * migration mails its findings to staff itself.
@@ -70,7 +76,11 @@ export const audiencesOf = (
   { byContract, mailEveryStep }: NoticePolicy,
 ): Map<Audience, NoticeChannel> => {
   const chosen = byContract?.[event.kind] ?? defaultRow(event, mailEveryStep);
-  const row = { ...feedbackRow(event), ...withFollowers(event.kind, chosen) };
+  const row = {
+    ...feedbackRow(event),
+    ...recurrenceRow(event, ticket),
+    ...withFollowers(event.kind, chosen),
+  };
   return new Map(
     audiences.flatMap((audience) => {
       const channel = row[audience];

@@ -62,6 +62,9 @@ export const system = {
     'Perennial cannot fetch customers’ messages from {name}. Their SLA clocks still start when they arrive there.\n\n{error}\n\nCheck the channel under Administration > Channels. Waiting messages are fetched once it works again.\n',
   'channelFailing.sending':
     'Perennial could not send through {name}. Pages and notifications move on to their next channel.\n\n{error}\n\nCheck the account’s balance and quota, then test the channel under Administration > Channels.\n',
+  'sealingStopped.subject': 'The audit log is no longer being signed',
+  'sealingStopped.text':
+    'The store was restored from a backup that is older than the audit log’s last checkpoint. Until that is acknowledged, new events are not signed, and no contract year can be exported.\n\nA security administrator must sign in with `perennial login` and run:\n\nperennial audit restored --reason TEXT\n',
   'channelTest.subject': 'Channel test {code}',
   'channelTest.text': 'An administrator is testing the channel {name}. No action is needed.',
   'webhookDisabled.subject': 'Webhook {id} was disabled',

@@ -39,6 +39,7 @@ import { row } from './row.ts';
 import { run } from './run.ts';
 import { scope } from './scope.ts';
 import { scratch } from './scratch.ts';
+import { securityReview } from './security-review.ts';
 import { sender } from './sender.ts';
 import { site } from './site.ts';
 import { siteTest } from './site-test.ts';
@@ -89,6 +90,7 @@ export const findings = {
   ...run,
   ...scope,
   ...scratch,
+  ...securityReview,
   ...sender,
   ...site,
   ...smoke,

@@ -64,6 +64,9 @@ export const system = {
     '系统无法从“{name}”收取客户消息，SLA 仍从消息到达时起算。\n\n{error}\n\n请在“系统管理 > 渠道”中检查该渠道。恢复后，系统会自动补收。\n',
   'channelFailing.sending':
     '通过“{name}”发送失败，值班呼叫和通知将改用其他方式。\n\n{error}\n\n请检查账户余额和发送限额，然后在“系统管理 > 渠道”中测试该渠道。\n',
+  'sealingStopped.subject': '审计日志已停止签名',
+  'sealingStopped.text':
+    '数据库已从较早的备份恢复，审计日志缺少最后一个检查点之前的部分记录。登记此次恢复之前，新事件不会签名，也无法导出合同年度证据包。\n\n请安全管理员通过 `perennial login` 登录后执行：\n\nperennial audit restored --reason 恢复原因\n',
   'channelTest.subject': '渠道测试 {code}',
   'channelTest.text': '管理员正在测试渠道“{name}”，无需处理。',
   'webhookDisabled.subject': 'Webhook {id} 已停用',

@@ -185,7 +185,7 @@ export const ReviewPage = ({ no }: { no: string }) => {
                       .map(({ subject, detail }) => [subject, detail].filter(Boolean).join(': '))
                       .join('\n')}
                   </Text>
-                  <Text size="sm" c="dimmed">
+                  <Text size="sm" c="dimmed" style={{ whiteSpace: 'pre-line' }}>
                     {truncated ? s('findings.more') : unknown}
                   </Text>
                 </>
