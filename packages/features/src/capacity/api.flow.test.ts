@@ -37,6 +37,19 @@ test('a limit within the lead time opens one ticket, which ends after a resize',
   });
 });
 
+test.each([
+  [410, false],
+  [470, false],
+  [490, true],
+])('correcting 4100 of 500 to %i ends its ticket; another one opens: %s', async (value, isNear) => {
+  const resource = `disk-typo${value}`;
+  const { ticket } = (await post(resource, [sample(0, 4_100, 500)])).json;
+  const { json } = await post(resource, [sample(0, value, 500)], { replace: true });
+  expect(t.world.given.map(({ workflowId }) => workflowId)).toContain(`ticket/north/${ticket}`);
+  expect(json.ticket).not.toBe(ticket);
+  expect('ticket' in json).toBe(isNear);
+});
+
 test('bad samples are refused as a whole', async () => {
   for (const bad of [sample(-3, 1), sample(800, 1), sample(0, -1), sample(0, 1, 0)])
     expect((await post('database', [sample(1, 1), bad])).status).toBe(422);

@@ -26,8 +26,10 @@ export type CapacitySeries = {
   samples: Sample[];
   /** The last attempt to collect, and why it gave no sample. */
   collected?: { day: number; error?: string | undefined } | undefined;
-  /** The ticket, and the forecast's first day and limit when it was opened. */
-  alarm?: { ticket: string; day: number; since: number; limit: number } | undefined;
+  /** The ticket, and the forecast's first day, limit and newest sample when it was opened. */
+  alarm?:
+    | { ticket: string; day: number; since: number; limit: number; sample?: Sample | undefined }
+    | undefined;
   /** How many tickets it has had. */
   alarms: number;
   openedAt: number;

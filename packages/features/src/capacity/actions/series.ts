@@ -86,27 +86,48 @@ const openAlarm = async (
   });
 };
 
+type Alarm = NonNullable<CapacitySeries['alarm']>;
+
+const isOver = (
+  alarm: Alarm,
+  { samples, leadDays }: CapacitySeries,
+  found: Forecast,
+  today: number,
+): boolean => {
+  const { sample } = alarm;
+  // A day keeps its highest value, so only a correction lowers it.
+  const isCorrected = sample && samples.some(({ day, value }) => day === sample.day && value < sample.value);
+  if (isCorrected && sample.value >= alarm.limit && found.state !== 'full') return true;
+  if (isDue(found, today, leadDays)) return false;
+  if (isCorrected) return true;
+  // A series that wavers around the threshold or the lead time keeps its ticket.
+  if (isNearlyFull(found, 0.02)) return false;
+  const isCleaned = (found.since ?? 0) > alarm.since && found.state === 'collecting';
+  const isFar =
+    !isDue(found, today, 2 * leadDays) && (found.state === 'growing' || today - alarm.day > leadDays);
+  return isCleaned || isFar || isResize(alarm.limit, found.limit ?? 0);
+};
+
 const nextAlarm = async (
   deps: UseCaseDeps,
   scope: Scope,
   series: CapacitySeries,
-): Promise<CapacitySeries['alarm']> => {
+): Promise<Alarm | undefined> => {
   const { alarm, leadDays, samples, timeZone } = series;
   const found = forecast(samples, series.limit);
-  const { since = 0, limit = 0 } = found;
   const today = dayAt(timeZone, deps.now());
-  if (isDue(found, today, leadDays))
-    return alarm ?? { ticket: await openAlarm(deps, scope, series, found), day: today, since, limit };
-  if (!alarm) return undefined;
-  // A series that wavers around the threshold or the lead time keeps its ticket.
-  if (isNearlyFull(found, 0.02)) return alarm;
-  const isCleaned = since > alarm.since && found.state === 'collecting';
-  const isFar =
-    !isDue(found, today, 2 * leadDays) && (found.state === 'growing' || today - alarm.day > leadDays);
-  if (!isCleaned && !isFar && !isResize(alarm.limit, limit)) return alarm;
-  const reason = inBothLanguages(capacityMessages, ' / ', (t) => t('alarm.ended'));
-  await endSystemTicket(deps, scope, alarm.ticket, { id: `capacity-ended/${alarm.ticket}`, reason });
-  return undefined;
+  const due = isDue(found, today, leadDays);
+  if (alarm) {
+    if (!isOver(alarm, series, found, today)) return alarm;
+    const reason = inBothLanguages(capacityMessages, ' / ', (t) =>
+      t(due ? 'alarm.corrected' : 'alarm.ended'),
+    );
+    await endSystemTicket(deps, scope, alarm.ticket, { id: `capacity-ended/${alarm.ticket}`, reason });
+  }
+  if (!due) return undefined;
+  const { since = 0, limit = 0 } = found;
+  const ticket = await openAlarm(deps, scope, series, found);
+  return { ticket, day: today, since, limit, sample: samples.at(-1) };
 };
 
 /** A refusal, such as a missing contract, is logged, and the hourly job tries again. */

@@ -81,6 +81,7 @@ export const texts = {
     '{resource} at site {site} is at {value} of {limit}. It is expected to reach the limit on {date} (range: {earliest} to {latest}). Clean up, or raise the limit.',
   'alarm.full.title': '{site} {resource} is at its limit',
   'alarm.full.text': '{resource} at site {site} is at {value} of {limit}. Clean up, or raise the limit.',
+  'alarm.corrected': 'The sample was corrected, and is below the limit',
   'alarm.ended': 'The limit is no longer near',
 
   'cli.amount': 'Enter a number, optionally with kB, MB, GB or TB.',

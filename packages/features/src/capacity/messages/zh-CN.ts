@@ -83,6 +83,7 @@ export const texts = {
     '站点 {site} 的 {resource} 已使用 {value}，上限 {limit}。预计 {date} 达到上限（范围：{earliest} 至 {latest}）。请清理或扩容。',
   'alarm.full.title': '{site} {resource} 已达上限',
   'alarm.full.text': '站点 {site} 的 {resource} 已使用 {value}，上限 {limit}。请清理或扩容。',
+  'alarm.corrected': '采样值已更正，未达上限',
   'alarm.ended': '容量风险已解除',
 
   'cli.amount': '请填写数字，可带单位 kB、MB、GB 或 TB。',
