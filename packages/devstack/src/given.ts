@@ -6,14 +6,6 @@ import type { Ports } from './ports.ts';
 import type { Addresses } from './ready.ts';
 import { services } from './services.ts';
 
-export const givenNames = [
-  'HOST',
-  'SMTP_URL',
-  'MAIL_FROM',
-  'TEMPORAL_NAMESPACE',
-  ...Object.values(urlSettings),
-];
-
 /** An empty value counts as unset. */
 export const givenIn = (env: Environment): Given => {
   const urls = Object.entries(urlSettings).flatMap(([name, setting]) =>

@@ -48,7 +48,7 @@ export type Addresses = {
 export type Pids = Record<string, number>;
 
 /** `.devstack/ready.json`: there while everything runs, and only then. */
-export type Ready = Addresses & Partial<Demo> & { pids: Pids };
+export type Ready = Addresses & Partial<Demo> & { pids: Pids; hasVendor?: boolean | undefined };
 
 const http = (port: number) => `http://localhost:${port}`;
 

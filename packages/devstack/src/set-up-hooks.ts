@@ -74,6 +74,7 @@ export const openSetUp = (
         if (!remoteTemporal(env)) await call('extendRetention', temporal);
       },
       seed,
+      hasVendor: async (uri) => (await call('realVendors', uri)).length > 0,
     },
     close: () => void erpConnected.then(() => child.kill('SIGKILL')),
   };

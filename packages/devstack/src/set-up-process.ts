@@ -7,7 +7,7 @@ import { becomePrimary } from '@perennial/store/local/replica-set';
 import type { DemoErp } from './demo/erp.ts';
 import { seedMailGateway } from './demo/mail.ts';
 import { type DemoTarget, seedDemo } from './demo/seed.ts';
-import { whyNoDemo } from './demo/wanted.ts';
+import { realVendors, whyNoDemo } from './demo/wanted.ts';
 import { connectDemoErp } from './demo/year/dashboards.ts';
 import { exchangeCalls } from './process/calls.ts';
 import { extendRetention, pingStore, setUpStore, setUpTemporal } from './setup-remote.ts';
@@ -29,6 +29,7 @@ const steps = {
   pingStore,
   setUpStore,
   setUpTemporal,
+  realVendors,
   whyNoDemo,
   seedMailGateway,
   seedDemo: (target: DemoTarget) => seedDemo({ ...target, erp }),

@@ -16,6 +16,7 @@ import { temporalUiSpec } from './daemons/temporal-ui.ts';
 import { type Environment, type RemoteTemporal, remoteStore, remoteTemporal, temporalOf } from './env.ts';
 import { type StackDetails, withGiven } from './given.ts';
 import type { Given } from './given-settings.ts';
+import { keepSettings } from './kept-settings.ts';
 import { masterKeyFile, masterKeyOf } from './master-key.ts';
 import { refuseIfMovedOut } from './moved-out.ts';
 import type { Place } from './place.ts';
@@ -35,7 +36,6 @@ import { redact } from './redact.ts';
 import { consoleProxyEnv, type NodeProcess, serviceEnv, serviceSpec } from './services.ts';
 import { setDataAside } from './set-aside.ts';
 import { type StagingStarter, stagingStarter } from './staging-starter.ts';
-import { noteSettings } from './started-with.ts';
 
 export type StackHooks = Pick<MongodOptions, 'becomePrimary'> & {
   /** Runs while the databases start. */
@@ -44,6 +44,8 @@ export type StackHooks = Pick<MongodOptions, 'becomePrimary'> & {
   pingStore?: (uri: string) => Promise<void>;
   /** Creates search attributes and indexes, before the services start. */
   prepare?: (addresses: Addresses, temporal: RemoteTemporal) => Promise<void>;
+  /** Whether `perennial init` has run on the store. */
+  hasVendor?: (uri: string) => Promise<boolean>;
   /** Runs once the services are ready. */
   seed?: (addresses: Addresses & StackDetails) => Promise<Demo | undefined>;
 };
@@ -164,7 +166,7 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     if (replaced) options.log(`the previous data is in ${replaced}; delete it when you no longer need it`);
     refuseIfMovedOut(place.dir);
     mkdirSync(join(place.dir, 'mail'), { recursive: true });
-    noteSettings(place.dir, options.env);
+    keepSettings(place.dir, options.env);
     const ports = await portsFor(place.dir, options.portBase, claims);
     const where = {
       ...place,
@@ -235,13 +237,14 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     const running = (options.compact ? compacted(permanent, viewers) : permanent).map(family.add);
     await Promise.all(running.map((child) => awaitReady(child, signal)));
     const demo = (await unlessAborted(signal, hooks.seed?.(addresses))) ?? {};
+    const hasVendor = await unlessAborted(signal, hooks.hasVendor?.(addresses.mongodb));
     // Last, so that an open migration does not slow down the start.
     if (deferred)
       stopOnDemand = runOnDemand(family, deferred, {
         isNeeded: () => hasOpenMigration(ports, addresses.namespace),
         log: options.log,
       });
-    const ready = (): Ready => ({ ...addresses, ...demo, pids: family.pids() });
+    const ready = (): Ready => ({ ...addresses, ...demo, hasVendor, pids: family.pids() });
     family.onChange(() => writeReady(place.dir, ready()));
     return { ready: ready(), pids: family.pids, stop };
   } catch (error) {

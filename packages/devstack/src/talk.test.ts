@@ -25,3 +25,9 @@ test.each([
   expect(text).toContain('db.example');
   expect(text).not.toContain('hunter2');
 });
+
+test('only a store without a vendor is told to run init', () => {
+  const ready = { ...addressesOf(wantedPorts(), { root: '/r', dir: '/d' }), pids: {} };
+  expect(summary(ready, '/d')).toContain('perennial init');
+  expect(summary({ ...ready, hasVendor: true }, '/d')).not.toContain('perennial init');
+});

@@ -78,7 +78,7 @@ export const summary = (ready: Ready & StackDetails, dir: string): string => {
   }
   return [
     `${table(rows(ready, dir))}\n`,
-    ready.keys ? demoLogins : firstSteps(data),
+    ready.keys ? demoLogins : ready.hasVendor ? '' : firstSteps(data),
     inTemporalUi({ ...ready, ...ready.public }),
     `  停止 Stop:  ${stop}\n`,
   ].join('');

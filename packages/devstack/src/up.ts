@@ -7,8 +7,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { stopDemoErp } from './demo/erp.ts';
 import { startTour } from './demo/tour.ts';
 import { type Environment, inherited, remoteTemporal } from './env.ts';
-import { givenIn, givenNames } from './given.ts';
+import { givenIn } from './given.ts';
 import { entryPoint, toolsRoot } from './here.ts';
+import { changedSettings, keptSettings } from './kept-settings.ts';
 import { localServices } from './local-services.ts';
 import { argumentsOf, OptionError, type StartOptions } from './options.ts';
 import { StartFailure } from './process/await-ready.ts';
@@ -19,17 +20,16 @@ import { readReady } from './ready.ts';
 import { nodeEnv } from './services.ts';
 import { openSetUp } from './set-up-hooks.ts';
 import { AlreadyRunning, runStack } from './stack.ts';
-import { changedSettings } from './started-with.ts';
 import { failWith, say, summary } from './talk.ts';
 
-/** `dir` is absolute. `settings`: the variables that a running stack must already have. Default: those of its addresses. */
-export type UpOptions = StartOptions & { dir: string; settings?: readonly string[] };
+/** `dir` is absolute. */
+export type UpOptions = StartOptions & { dir: string };
 
 class Interrupted extends Error {}
 
 /** Another supervisor has the folder: waits until it is up, then prints its addresses. */
 const showRunning = async (
-  { dir, settings = givenNames }: UpOptions,
+  { dir }: UpOptions,
   env: Environment,
   pid: number,
   signal: AbortSignal,
@@ -38,11 +38,11 @@ const showRunning = async (
   const ready = readReady(dir);
   if (!ready)
     throw new StartFailure(`process ${pid} failed to start here`, 'read its output, then start again');
-  const changed = changedSettings(dir, env, settings);
+  const changed = changedSettings(dir, env);
   if (changed.length > 0)
     throw new StartFailure(
       `Perennial is already running (process ${pid}), without this shell's ${changed.join(', ')}`,
-      'stop it with `perennial down` or `npm stop`, then start it again with all of its settings',
+      'stop it with `perennial down` or `npm stop`, then start it again from this shell',
     );
   say(`Perennial is already running (process ${pid}):\n\n${summary(ready, dir)}`);
 };
@@ -113,7 +113,11 @@ export const reportFailure = (error: unknown): void => {
 };
 
 /** Resolves when the stack has stopped, or with `detach` when it is up. A failure is printed and sets the exit code. */
-export const up = async (options: UpOptions, env: Environment): Promise<void> => {
+export const up = async (options: UpOptions, shell: Environment): Promise<void> => {
+  const kept = keptSettings(options.dir, shell);
+  const env = { ...shell, ...kept };
+  const keptNames = Object.keys(kept).sort().join(', ');
+  if (keptNames) say(`using the settings that the data folder keeps: ${keptNames}`);
   const abort = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.on(name, () => abort.abort(new Interrupted(name)));
@@ -122,7 +126,7 @@ export const up = async (options: UpOptions, env: Environment): Promise<void> =>
     stream.removeAllListeners('error').on('error', () => {});
   await (options.detach ? runInBackground : runInForeground)(options, env, abort.signal)
     .catch((error: unknown) => {
-      if (error instanceof AlreadyRunning) return showRunning(options, env, error.by.pid, abort.signal);
+      if (error instanceof AlreadyRunning) return showRunning(options, shell, error.by.pid, abort.signal);
       throw error;
     })
     .catch((error: unknown) => (abort.signal.aborted ? say('stopped') : reportFailure(error)))

@@ -1,4 +1,5 @@
 /** Which installation an operator command works on: a local data folder, or what environment variables name. */
+
 import { join, resolve } from 'node:path';
 import {
   type Environment,
@@ -9,6 +10,7 @@ import {
 } from '@perennial/devstack/env';
 import type { StackDetails } from '@perennial/devstack/given';
 import { findDataDir } from '@perennial/devstack/here';
+import { keptSettings } from '@perennial/devstack/kept-settings';
 import { masterKeyFile } from '@perennial/devstack/master-key';
 import { readJson } from '@perennial/devstack/process/files';
 import { type Ready, readReady } from '@perennial/devstack/ready';
@@ -48,8 +50,16 @@ const dataDirOf = ({ data, cwd, env = environment }: TargetOptions): string | un
   return !env.MONGODB_URI || readReady(nearby)?.mongodb === env.MONGODB_URI ? nearby : undefined;
 };
 
+/** The shell's variables, and the settings that the data folder keeps. */
+export const environmentOf = (options: TargetOptions): Environment => {
+  const { env = environment } = options;
+  const dir = dataDirOf(options);
+  return dir === undefined ? env : { ...env, ...keptSettings(dir, env) };
+};
+
 export const locateTarget = (options: TargetOptions): Located => {
-  const { cwd, env = environment } = options;
+  const { cwd } = options;
+  const env = environmentOf(options);
   const dir = dataDirOf(options);
   const ready: Located['ready'] = dir === undefined ? undefined : readReady(dir);
   const urls = { ...ready, ...ready?.public };

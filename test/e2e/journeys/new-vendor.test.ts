@@ -31,7 +31,10 @@ test('the manual takes a new vendor from an empty machine to a closed ticket, an
   const preamble = `set -eo pipefail
     export PERENNIAL_DATA="$PWD/data" XDG_CONFIG_HOME="$PWD/config" LANG=C.UTF-8 PORT=${await randomBase()}
     node=$1 cli=$2
-    perennial() { SMTP_URL=smtp://127.0.0.1:${smtp.port} "$node" "$cli" "$@" | tee -a output.log; }`;
+    # Only a new data folder is given the mail server, so every later start and \`doctor\` rely on the kept setting.
+    perennial() {
+      if [[ $1 = up && ! -e data/settings.json ]]; then local -x SMTP_URL=smtp://127.0.0.1:${smtp.port}; else local SMTP_URL=; unset SMTP_URL; fi
+      "$node" "$cli" "$@" | tee -a output.log; }`;
   const shell = async (script: string, input = ''): Promise<string> => {
     const cli = join(rootOf(), 'packages/cli/src/main.ts');
     const running = promisify(execFile)(
@@ -115,6 +118,7 @@ test('the manual takes a new vendor from an empty machine to a closed ticket, an
   ).map((block) => block.replaceAll('/mnt/backups/', 'backups/').replace('20270104T020000Z', '*'));
   await shell(`mkdir backups\n${backUp}`);
   expect(await ticketAfter(`${restore}${startAgain}`)).toEqual(closed);
+  expect(await shell('cat output.log')).toContain('the data folder keeps: MAIL_FROM, SMTP_URL');
 
   // The old machine goes on after its last backup, and is then lost.
   const withKey = `export PERENNIAL_KEY=${keyInOutput}`;
@@ -128,6 +132,8 @@ test('the manual takes a new vendor from an empty machine to a closed ticket, an
     newMachine.replace('...', '"$(cat master-key)"').replace('/srv/perennial', '"$PWD/data"'),
   );
   expect(restored).toContain('perennial audit restored');
+  expect(restored).toMatch(/this one lacks.*\n {2}MAIL_FROM\n {2}SMTP_URL\n/);
+  expect(restored).not.toContain('perennial init');
   await mailTo('sun.li@huaxin.example', 'perennial audit restored');
   await expect(shell('perennial doctor')).rejects.toThrow(/audit restored/);
 
@@ -145,6 +151,6 @@ test('the manual takes a new vendor from an empty machine to a closed ticket, an
   await expect(shell(exportYear)).rejects.toThrow(/audit restored/);
 
   await shell(`${acknowledge}`, signIn(officerSecret));
-  await shell(`${check}`);
+  expect(await shell(`${check}`)).toMatch(/settings .*SMTP_URL.*the last backup was taken/s);
   await shell(`${exportYear}; mkdir year; tar -xzf year.tar.gz -C year; python3 year/verify.py`);
 }, 500_000);

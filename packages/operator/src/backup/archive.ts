@@ -24,6 +24,8 @@ const frameSchema = z.discriminatedUnion('type', [
     authSecret: z.string().optional(),
     /** Whether the data folder had the master key in a file. */
     keyInFolder: z.boolean(),
+    /** Names only, so that a restored copy cannot mail customers or reach their sites. */
+    settings: z.array(z.string()).optional(),
   }),
   z.object({ type: z.literal('documents'), collection: z.string() }),
   /** The next bytes of a file of the data folder. */

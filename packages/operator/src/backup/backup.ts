@@ -48,7 +48,7 @@ export const pathFor = async (
 type Writing = { signal: AbortSignal; anyFormat?: boolean };
 
 export const writeBackup = async (
-  { dir, masterKey, authSecret, temporalFile }: Installation,
+  { dir, masterKey, authSecret, temporalFile, settings }: Installation,
   uri: string,
   { draft, signal, anyFormat }: Writing & { draft: string },
 ): Promise<Omit<BackupResult, 'file'>> => {
@@ -61,7 +61,13 @@ export const writeBackup = async (
     {
       manifest: (store) => {
         takenAt = new Date(store.takenAt).toISOString();
-        return archive.add({ type: 'manifest', store, authSecret, keyInFolder: inFolder('master-key') });
+        return archive.add({
+          type: 'manifest',
+          store,
+          authSecret,
+          settings,
+          keyInFolder: inFolder('master-key'),
+        });
       },
       documents: (collection, bson) => {
         signal.throwIfAborted();

@@ -1,16 +1,18 @@
 /** Access to an installation's store and data folder, whether or not its local stack is running. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { anchorsFolder } from '@perennial/devstack/anchors';
 import { storeFolders, withLocalStore } from '@perennial/devstack/daemons/store';
 import { environment, inherited, remoteTemporal } from '@perennial/devstack/env';
 import { toolsRoot } from '@perennial/devstack/here';
+import { settingsIn } from '@perennial/devstack/kept-settings';
 import { randomBase, wantedPorts } from '@perennial/devstack/ports';
 import { claim, holder, release } from '@perennial/devstack/process/claim';
 import { redact } from '@perennial/devstack/redact';
 import { type MasterKeyRing, parseMasterKey, ringOf } from '@perennial/store/master-key/ring';
 import { OperatorFailure } from '../failure.ts';
-import { type Located, locateTarget, type TargetOptions } from '../target.ts';
+import { environmentOf, type Located, locateTarget, type TargetOptions } from '../target.ts';
 
 export type RunOptions = TargetOptions & { log: (line: string) => void; signal: AbortSignal };
 
@@ -21,12 +23,14 @@ export type Installation = Pick<Located, 'dir' | 'anchors' | 'authSecret'> & {
   /** Absent for the local store of a stack that is not running. */
   mongodb?: string | undefined;
   running: boolean;
+  /** The names of the settings that it was given. */
+  settings?: string[] | undefined;
   /** Path of the local Temporal server's database; absent with an external Temporal. */
   temporalFile?: string | undefined;
 };
 
 export const findInstallation = (options: TargetOptions): Installation => {
-  const { env = environment } = options;
+  const env = environmentOf(options);
   const { dir, anchors, authSecret, mongodb, masterKey: key } = locateTarget(options);
   const masterKey = parseMasterKey(key);
   if (!masterKey)
@@ -43,6 +47,7 @@ export const findInstallation = (options: TargetOptions): Installation => {
     masterKey: ringOf(masterKey),
     keyFolder: env.PERENNIAL_MASTER_KEY ? undefined : dir,
     running,
+    settings: Object.keys(settingsIn(env)).sort(),
     // A stack that was killed leaves its addresses behind.
     mongodb: running ? mongodb : env.MONGODB_URI || undefined,
     temporalFile: dir === undefined || remoteTemporal(env) ? undefined : join(dir, 'temporal.db'),

@@ -60,6 +60,10 @@ export const restoreLines = (result: RestoreResult): string[] => [
     'Paused until a person confirms the real state of the site:',
     result.held.map(({ tenant, kind, no }) => `${tenant}: ${kind} ${no}`),
   ),
+  ...section(
+    'Settings that the backed-up installation had and this one lacks. Set those that it needs before you start it:',
+    result.missingSettings,
+  ),
   ...section('Warnings:', result.warnings),
   ...section('Next:', [
     'Start Perennial, then run `perennial reconcile`.',

@@ -1,11 +1,11 @@
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { appendFile, open, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { environment } from '@perennial/devstack/env';
 import { masterKeyFile } from '@perennial/devstack/master-key';
 import { writeJson } from '@perennial/devstack/process/files';
 import { fileAnchors, memoryAnchors } from '@perennial/store/audit/anchors';
 import { sharedAnchors } from '@perennial/store/audit/shared-anchors';
+import { recordBackup } from '@perennial/store/backup/last-backup';
 import type { RestoreReport } from '@perennial/store/backup/prepare';
 import { restoreStore } from '@perennial/store/backup/restore';
 import type { Chunk } from '@perennial/store/backup/stage';
@@ -13,6 +13,7 @@ import { signingKeyCopies } from '@perennial/store/master-key/copies';
 import { type MasterKeyRing, masterKeyId } from '@perennial/store/master-key/ring';
 import { OperatorFailure } from '../failure.ts';
 import { installKeys, unusedNewKey, withRetiredKeys } from '../keys/key-files.ts';
+import { environmentOf } from '../target.ts';
 import { type FileName, type Manifest, readArchive } from './archive.ts';
 import type { BackupResult } from './backup.ts';
 import { failedAs, findInstallation, hasStore, type Installation, withStore } from './installation.ts';
@@ -33,6 +34,8 @@ export type RestoreResult = RestoreReport & {
   documents: number;
   temporal: 'restored' | 'kept';
   warnings: string[];
+  /** The settings that the backed-up installation had, and this one lacks. */
+  missingSettings: string[];
   /** The backup of the replaced store. Absent if that was empty, unreadable or not wanted. */
   copy?: BackupResult | undefined;
 };
@@ -49,9 +52,11 @@ const restoreInto = async (
   { dir, masterKey, anchors, temporalFile }: Installation,
   uri: string,
   { manifest, frames }: { manifest: Manifest; frames: ReturnType<typeof readArchive> },
-  { keepTemporal, signal, env = environment }: RestoreOptions,
+  options: RestoreOptions,
   saveStore: () => Promise<void>,
 ) => {
+  const { keepTemporal, signal } = options;
+  const env = environmentOf(options);
   const stagedPath = (name: FileName): string => join(dir ?? '', `${name}.restoring`);
   const wanted = fileNames.filter(
     (name) => dir !== undefined && (name !== 'temporal.db' || (temporalFile !== undefined && !keepTemporal)),
@@ -122,12 +127,17 @@ export const restore = async (options: RestoreOptions): Promise<RestoreResult> =
   const takenAt = new Date(manifest.store.takenAt).toISOString();
   if (hasStore(installation)) await options.confirm?.(takenAt);
   let copy: BackupResult | undefined;
-  const report = await withStore(installation, options, (uri) =>
-    restoreInto(installation, uri, { manifest, frames }, options, async () => {
+  const report = await withStore(installation, options, async (uri) => {
+    const restored = await restoreInto(installation, uri, { manifest, frames }, options, async () => {
       if (options.copy === false) warn('The replaced store was not saved (--no-copy).');
       else copy = await saveReplaced(installation, uri, options, warn);
-    }),
-  ).catch(
+    });
+    // A backup's time is recorded after it is written, so the backup itself lacks it.
+    await recordBackup(uri, manifest.store.takenAt).catch((error: unknown) =>
+      warn(`Failed to record the backup's time, so doctor will not report it: ${error}`),
+    );
+    return restored;
+  }).catch(
     failedAs(
       'The restore',
       'fix the cause and try again; a restore replaces the store completely or not at all',
@@ -142,5 +152,8 @@ export const restore = async (options: RestoreOptions): Promise<RestoreResult> =
     warn(
       `The restored store needs the earlier master key ${masterKeyId(masterKey.previous ?? masterKey.active)}. Keep both keys until you have run \`perennial rotate-keys\`.`,
     );
-  return { takenAt, ...report, copy, warnings };
+  // A data folder gets AUTH_SECRET from the backup.
+  const present = [...(installation.settings ?? []), ...(secretInUse ? ['AUTH_SECRET'] : [])];
+  const missingSettings = manifest.settings?.filter((name) => !present.includes(name)) ?? [];
+  return { takenAt, ...report, copy, warnings, missingSettings };
 };

@@ -1,10 +1,10 @@
 /** `perennial doctor`: runs every check, also after one has failed. No check may change the installation. */
 
-import { environment, temporalOf } from '@perennial/devstack/env';
+import { temporalOf } from '@perennial/devstack/env';
 import { redact } from '@perennial/devstack/redact';
 import { serverFreeBytes } from '@perennial/store/local/free-space';
 import { serverHost } from '@perennial/store/local/server-host';
-import { locateTarget, type TargetOptions } from '../target.ts';
+import { environmentOf, locateTarget, type TargetOptions } from '../target.ts';
 import { checkBucket } from './bucket.ts';
 import { checkDisk, freeBytesAt } from './disk.ts';
 import { type Finding, failed, messageOf, unknown } from './finding.ts';
@@ -44,7 +44,7 @@ export const diagnose = async (
   now: () => number = Date.now,
   checkPrinting: typeof checkPdf = checkPdf,
 ): Promise<Report> => {
-  const { env = environment } = options;
+  const env = environmentOf(options);
   const { dir, ready, mongodb: uri = '', masterKey, anchors, ...target } = locateTarget(options);
   const notRunning = (setting: string): Finding =>
     failed(

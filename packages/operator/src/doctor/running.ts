@@ -1,17 +1,19 @@
 /** Whether the installation runs as its operator believes. */
 import type { Environment } from '@perennial/devstack/env';
-import { changedSettings } from '@perennial/devstack/started-with';
+import { changedSettings, keptSettings } from '@perennial/devstack/kept-settings';
 import { inspectAnchors } from '@perennial/store/audit/restored-tenants';
 import { parseMasterKey } from '@perennial/store/master-key/ring';
-import { stackSettings } from '../settings/stack-settings.ts';
 import { type Finding, failed, ok, unknown } from './finding.ts';
 
 export const checkSettings = (dir: string, env: Environment): Finding => {
-  const changed = changedSettings(dir, env, stackSettings());
-  if (changed.length === 0) return ok('the running stack has those of this shell');
+  const changed = changedSettings(dir, env);
+  if (changed.length === 0)
+    return ok(
+      `the running stack uses ${Object.keys(keptSettings(dir, {})).sort().join(', ') || 'the defaults'}`,
+    );
   return failed(
     `the running stack was started without this shell's ${changed.join(', ')}`,
-    'run `perennial down`, then `perennial up` with all of its settings',
+    'run `perennial down`, then `perennial up` from this shell',
   );
 };
 

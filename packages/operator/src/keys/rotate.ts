@@ -1,5 +1,5 @@
 /** `perennial rotate-keys`. A data folder gets a new master key; any other installation brings it in PERENNIAL_MASTER_KEY. */
-import { environment } from '@perennial/devstack/env';
+
 import { masterKeyFile } from '@perennial/devstack/master-key';
 import { type KeyKind, type KeyRotation, rotateStoreKeys } from '@perennial/store/master-key/rotate-keys';
 import {
@@ -9,6 +9,7 @@ import {
   requireStore,
   withStore,
 } from '../backup/installation.ts';
+import { environmentOf } from '../target.ts';
 import { operatorScope } from '../vendor/with-store.ts';
 import { createNextKey, promoteNextKey, retiredKeyFile } from './key-files.ts';
 
@@ -20,7 +21,8 @@ export type RotateResult = KeyRotation & {
 };
 
 export const rotateKeys = async (options: RotateOptions): Promise<RotateResult> => {
-  const { reason, only, log, signal, env = environment } = options;
+  const { reason, only, log, signal } = options;
+  const env = environmentOf(options);
   const installation = findInstallation(options);
   requireStore(installation);
   const dir = only === 'signing' ? undefined : installation.keyFolder;

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { down } from '@perennial/devstack/down';
-import { environment, type RemoteTemporal } from '@perennial/devstack/env';
+import type { RemoteTemporal } from '@perennial/devstack/env';
 import { movedOutFile } from '@perennial/devstack/moved-out';
 import { writeJson } from '@perennial/devstack/process/files';
 import { Connection } from '@temporalio/client';
@@ -11,7 +11,7 @@ import { failedAs, findInstallation, type RunOptions, withStore } from '../backu
 import { damagedLines, section } from '../backup/report.ts';
 import { OperatorFailure } from '../failure.ts';
 import { reconcileCommand } from '../reconcile/command.ts';
-import { locateTarget } from '../target.ts';
+import { environmentOf, locateTarget } from '../target.ts';
 import { busyWorkflows, openRuns } from './obstacles.ts';
 
 type MoveOptions = RunOptions & {
@@ -64,12 +64,7 @@ export const moveOut = async (
       'No local stack is running, so its workflows cannot be checked',
       'start it with `perennial up`, or name its folder with --data',
     );
-  const { env = environment } = options;
-  if (!ready.pids.store && env.MONGODB_URI !== ready.mongodb)
-    throw new OperatorFailure(
-      'This stack uses an external MongoDB',
-      'set MONGODB_URI as you did for `perennial up`',
-    );
+  const env = environmentOf(options);
   const file = await pathFor(options.file, options.cwd);
   await refuseOpenRuns(ready.mongodb);
   const { recovered, unresolved } = await reconcileCommand({ ...options, dryRun: true });
@@ -87,7 +82,7 @@ export const moveOut = async (
     ...options,
     file,
     data: dir,
-    env: ready.pids.store ? { ...env, MONGODB_URI: undefined } : env,
+    env: { ...env, MONGODB_URI: ready.pids.store ? '' : ready.mongodb },
   };
   // A run may have been opened since the first check.
   await withStore(findInstallation(stopped), stopped, refuseOpenRuns);

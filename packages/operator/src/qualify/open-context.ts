@@ -1,6 +1,6 @@
 import { mkdtemp, rename, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { environment, temporalOf } from '@perennial/devstack/env';
+import { temporalOf } from '@perennial/devstack/env';
 import { openStore } from '@perennial/features/open-store';
 import { ringOf } from '@perennial/store/master-key/ring';
 import { Client, Connection } from '@temporalio/client';
@@ -8,7 +8,7 @@ import { type BackupResult, writeBackup } from '../backup/backup.ts';
 import { findInstallation, type RunOptions } from '../backup/installation.ts';
 import { diagnose } from '../doctor/doctor.ts';
 import { messageOf } from '../doctor/finding.ts';
-import { locateTarget, resolveTarget } from '../target.ts';
+import { environmentOf, locateTarget, resolveTarget } from '../target.ts';
 import { readComponents } from './components.ts';
 import type { Context } from './context.ts';
 
@@ -42,7 +42,8 @@ const temporaryBackup = async (options: RunOptions, uri: string, file: string): 
 };
 
 export const openContext = (options: QualifyOptions, tenant: string): Context & AsyncDisposable => {
-  const { env = environment, cwd, out } = options;
+  const { cwd, out } = options;
+  const env = environmentOf(options);
   const target = resolveTarget(options);
   const masterKey = ringOf(target.masterKey);
   const store = openStore({ uri: target.mongodb, masterKey });

@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
 import { access, constants, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { environment } from '@perennial/devstack/env';
 import { locales } from '@perennial/messages/translate';
 import { documentPage } from '@perennial/report-layout/page/page';
 import { openPrinter } from '@perennial/report-layout/page/printer';
 import { failedAs, type RunOptions } from '../backup/installation.ts';
 import { messageOf } from '../doctor/finding.ts';
 import { OperatorFailure } from '../failure.ts';
+import { environmentOf } from '../target.ts';
 import { qualificationDocument } from './document.ts';
 import type { Qualification } from './protocol.ts';
 
@@ -26,8 +26,9 @@ export const prepareFolder = async (out: string): Promise<void> => {
 export const writeReport = async (
   qualification: Qualification,
   out: string,
-  { env = environment, log }: RunOptions,
+  options: RunOptions,
 ): Promise<string[]> => {
+  const { log } = options;
   const files: string[] = [];
   const write = async (suffix: string, content: string | Uint8Array): Promise<void> => {
     const file = join(out, `${stem}.${suffix}`);
@@ -37,7 +38,7 @@ export const writeReport = async (
   const json = `${JSON.stringify(qualification, null, 2)}\n`;
   await write('json', json);
   const source = { file: `${stem}.json`, hash: createHash('sha256').update(json).digest('hex') };
-  const printer = openPrinter(env.CHROMIUM_PATH || undefined);
+  const printer = openPrinter(environmentOf(options).CHROMIUM_PATH || undefined);
   try {
     for (const lang of locales) {
       const page = await documentPage(qualificationDocument(qualification, lang, source));

@@ -1,4 +1,3 @@
-import { environment } from '@perennial/devstack/env';
 import { openStore } from '@perennial/features/open-store';
 import { type Finding, type Reconciled, reconcile } from '@perennial/features/recovery/reconcile';
 import { sharedAnchors } from '@perennial/store/audit/shared-anchors';
@@ -7,12 +6,13 @@ import { Client, Connection } from '@temporalio/client';
 import { failedAs } from '../backup/installation.ts';
 import { section } from '../backup/report.ts';
 import { OperatorFailure } from '../failure.ts';
-import { resolveTarget, type TargetOptions } from '../target.ts';
+import { environmentOf, resolveTarget, type TargetOptions } from '../target.ts';
 
 export const reconcileCommand = async (
   options: TargetOptions & { dryRun: boolean; log: (line: string) => void; tenant?: string | undefined },
 ): Promise<Reconciled> => {
-  const { dryRun, tenant, env = environment } = options;
+  const { dryRun, tenant } = options;
+  const env = environmentOf(options);
   const { mongodb: uri, masterKey, temporal, intakeUrl, anchors } = resolveTarget(options);
   if (!temporal) throw new OperatorFailure('The address of Temporal is not known', 'set TEMPORAL_ADDRESS');
   const shared = env.AUDIT_ANCHORS_URI ? sharedAnchors(env.AUDIT_ANCHORS_URI, uri) : undefined;

@@ -5,7 +5,6 @@ import { type Environment, environment } from '@perennial/devstack/env';
 import { defaultDataDir } from '@perennial/devstack/here';
 import { OptionError, portBaseOf } from '@perennial/devstack/options';
 import { up } from '@perennial/devstack/up';
-import { stackSettings } from '../settings/stack-settings.ts';
 import { faultsOf, processNames } from './processes.ts';
 
 export type UpFlags = {
@@ -42,6 +41,6 @@ export const upCommand = async (
   if (faults.length > 0) return 2;
   const dir = resolve(cwd, flags.data || environment.PERENNIAL_DATA || defaultDataDir(cwd));
   const { demo, stories, runs, detach, fresh = false } = flags;
-  await up({ dir, portBase, demo, stories, runs, detach, fresh, settings: stackSettings() }, environment);
+  await up({ dir, portBase, demo, stories, runs, detach, fresh }, environment);
   return Number(process.exitCode ?? 0);
 };

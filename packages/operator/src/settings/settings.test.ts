@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { rootOf } from '@perennial/devstack/here';
+import { settingsIn } from '@perennial/devstack/kept-settings';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { planServe } from '../run/plan.ts';
@@ -13,6 +14,18 @@ const read = (path: string): string => readFileSync(join(rootOf(), path), 'utf8'
 
 const stale = (files: Record<string, string>): string[] =>
   Object.keys(files).filter((path) => read(path) !== files[path]);
+
+test('a data folder keeps every setting, except those that the stack decides', () => {
+  const names = serviceSettings().map(({ name }) => name);
+  const kept = settingsIn(Object.fromEntries(names.map((name) => [name, 'x'])));
+  expect(names.filter((name) => !kept[name]).sort()).toEqual([
+    'PERENNIAL_MASTER_KEY',
+    'PERENNIAL_MASTER_KEY_FILE',
+    'PERENNIAL_PRIVATE_FOLDER',
+    'PERENNIAL_STAGING_STARTER',
+    'PORT',
+  ]);
+});
 
 test('the settings page and .env.example are current (if not: npm run settings)', () => {
   expect(stale(settingsFiles())).toEqual([]);
