@@ -1,9 +1,11 @@
 /** RFC 9457 problem documents: the only shape in which an error leaves a service. */
+
 import { DomainError, type ErrorCode, type FieldFault, httpStatus } from '@perennial/domain/errors';
 import { messageOfIssue, pointer, unknownField } from '@perennial/domain/input/faults';
 import { localize, type Surface } from '@perennial/messages/localize';
 import { type MessageParams, msg, type Text } from '@perennial/messages/message';
-import { withConsoleVariants } from '@perennial/messages/stored/read';
+import { withParsedParts } from '@perennial/messages/stored/finding';
+import { storedIn, withConsoleVariants } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { HTTPException } from 'hono/http-exception';
 import type { z } from 'zod';
@@ -75,7 +77,8 @@ export const toProblem = (
   surface: Surface = 'api',
 ): Problem => {
   const shown = <T extends Text>(text: T): T => {
-    const message = localize(text, locale, surface);
+    const parse = (english: string): string => storedIn(locale, english, surface);
+    const message = localize(text.messageCode ? withParsedParts(text, parse) : text, locale, surface);
     // A parameter may hold the English of another error.
     return { ...text, message: surface === 'console' ? withConsoleVariants(message) : message };
   };

@@ -9,7 +9,7 @@ import { storedIn, withConsoleVariants } from './read.ts';
 const sentenceParams = /^(why|detail|cause|evidence|reason|summary)$/;
 
 /** Parses the nested sentences that have no code. Names and values stay as they are, whatever they look like. */
-const withParsedParts = (text: Text, parse: (english: string) => string): Text => {
+export const withParsedParts = (text: Text, parse: (english: string) => string): Text => {
   if (text.messageCode === undefined) return { message: parse(text.message) };
   const part = (one: string | number | Text) => (typeof one === 'object' ? withParsedParts(one, parse) : one);
   const parsed = (name: string, param: Param): Param => {
