@@ -1,13 +1,14 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { fileText } from '@perennial/domain/input/file-text';
+import { encodeLogin } from '@perennial/domain/site-data/database-url';
 import { type AgentConfig, agentConfig } from '@perennial/domain/upgrade/agent/schema';
 
 const parseJson = (bytes: Uint8Array): unknown => {
   const text = fileText(bytes);
   if (text === undefined) throw new Error('The file is neither UTF-8 nor UTF-16. Save it as UTF-8.');
   try {
-    return JSON.parse(text);
+    return JSON.parse(text, (_, value: unknown) => (typeof value === 'string' ? encodeLogin(value) : value));
   } catch (cause) {
     if (!(cause instanceof SyntaxError) || !text.includes('\\')) throw cause;
     throw new Error(`${cause.message}. Write each backslash twice, as in "D:\\\\erp".`, { cause });

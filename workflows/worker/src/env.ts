@@ -1,6 +1,7 @@
 import { setupFault } from '@perennial/connectors/database/source-error';
 import type { ConnectorHost } from '@perennial/connectors/ports';
 import { parseSiteFolders } from '@perennial/domain/net/allow';
+import { encodeLogin } from '@perennial/domain/site-data/database-url';
 import { msg } from '@perennial/messages/message';
 import {
   commonSettings,
@@ -144,9 +145,9 @@ export const secretsFrom =
         throw setupFault(msg('source.envNotAllowed', { name, tenant, key, secret: key.toUpperCase() }));
       const value = process.env[key];
       if (value === undefined) throw setupFault(msg('source.noSetting', { key }));
-      return value;
+      return encodeLogin(value);
     }
     const value = await stored.read(tenant, key);
     if (value === undefined) throw setupFault(msg('source.noSecret', { key }));
-    return value;
+    return encodeLogin(value);
   };

@@ -1,21 +1,22 @@
 /** The scripts of drills that restore a dump, against real servers. */
 
 import { readdirSync } from 'node:fs';
+import { encodeLogin } from '@perennial/domain/site-data/database-url';
 import { databaseEngines } from '@perennial/domain/site-data/rules';
 import { builtInSteps } from '@perennial/domain/site-data/steps';
 import { drillSettings } from '@perennial/features/backup-policy/model';
 import { type DrillStep, resultOf } from '@perennial/features/drill/rules';
-import { checkOf, inputsOf, readStep, stepsOf } from '@perennial/features/drill/rules/checks';
+import { checkOf, drillChecks, inputsOf, readStep, stepsOf } from '@perennial/features/drill/rules/checks';
 import { planOf } from '@perennial/features/drill/rules/plan';
+import { localizeFindings } from '@perennial/messages/findings';
 import { scratchProcesses } from '@perennial/testkit/scratch-processes';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { runSiteCheck } from '../gateway/check.ts';
 import { runProbe } from '../probe/run.ts';
 import { type ErpDatabase, erpPassword, startErpDatabase } from '../testing/erp-databases.ts';
 import { mariadbMissing } from '../testing/mariadb.ts';
 import { systemPostgres } from '../testing/postgres.ts';
 import { createScriptSite, type ScriptSite } from '../testing/script-site.ts';
-import { journalTarget } from '../upgrade/journal/open.ts';
-import { localShell } from '../upgrade/shell/local.ts';
 
 const day = { ms: 86_400_000, source: 'policy' } as const;
 const check = (query: string) => [{ id: 'lots', name: 'Lots', query }];
@@ -41,26 +42,41 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
   });
   afterAll(() => Promise.all([database.stop(), site.remove()]));
 
-  const drill = async (restore: object, settings = {}, compares = { folders: ['files'] }) => {
+  const drill = async (
+    restore: object,
+    settings = {},
+    compares = { folders: ['files'] },
+    reader = database.url,
+  ) => {
     const scratch = `${site.folder}/scratch`;
     const checks = check("SELECT count(*) = 1 FROM names WHERE name = '批次一'");
     const plan = planOf(
       { drill: drillSettings.parse({ restore, scratch, checks, ...settings }) },
-      { id: 'plant', timeZone: 'Asia/Shanghai' },
+      { id: 'plant', timeZone: 'Asia/Shanghai', engine },
     );
     plan.compares = compares ?? undefined;
-    const { ask } = journalTarget(localShell(), {
-      folder: site.folder,
-      env: { DATABASE_URL: database.url },
-      secrets: [],
-    });
+    // As the form Connect directly saves it: a read-only connection, and no variables.
+    const at = {
+      tenant: 'north',
+      site: {
+        id: 'plant',
+        readOnlyConnection: 'secret:READ',
+        target: { kind: 'script', folder: site.folder },
+      },
+      signed: async () => ({ content: { checks: drillChecks(plan) } }),
+    };
+    const host = {
+      resolveSecret: async () => encodeLogin(reader),
+      siteAllow: [],
+      siteFolders: [{ target: site.folder }],
+    };
     // The watchdog of the previous drill may outlive it by a second, and would adopt a folder of the same name.
     const no = `DR-${++drills}`;
     const steps: DrillStep[] = [];
     for (const step of stepsOf(plan)) {
       if (step.id !== 'clean-up' && steps.some(({ outcome }) => outcome !== 'passed')) continue;
       const startedAt = Date.now();
-      const result = await runProbe(checkOf(plan, step).probe, { ask }, { inputs: inputsOf(plan, step, no) });
+      const result = await runSiteCheck(host, at, checkOf(plan, step), { inputs: inputsOf(plan, step, no) });
       steps.push({ ...step, ...readStep(result), startedAt, endedAt: Date.now() });
     }
     expect(readdirSync(scratch)).toEqual([]);
@@ -86,6 +102,34 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
       files: 2,
       backup: `${site.folder}/erp-1 new.dump`,
     });
+  });
+
+  it('compares through a read-only account whose password is typed as it is, and explains a wrong one', async () => {
+    database.sql(
+      isPostgres
+        ? "CREATE ROLE viewer LOGIN PASSWORD 'Rd@2027#x' IN ROLE reader, pg_read_all_data"
+        : "CREATE USER viewer IDENTIFIED BY 'Rd@2027#x'; GRANT SELECT ON erp.* TO viewer",
+    );
+    const { protocol, host } = new URL(database.url);
+    const url = (password: string) => `${protocol}//viewer:${password}@${host}/erp`;
+    expect(
+      await drill({ kind, files: 'plain.sql' }, { database: 'erp' }, {}, url('Rd@2027#x')),
+    ).toMatchObject({
+      outcome: 'passed',
+      compared: 'Found in the copy: 2 tables and 0 files.',
+    });
+    const connect = async (password: string) => {
+      const direct = {
+        allow: [],
+        database: async () => ({ url: encodeLogin(url(password)), trusted: true }),
+      };
+      return localizeFindings(
+        await runProbe({ how: 'sql', query: 'SELECT 1', timeoutMs: 10_000 }, direct),
+        'zh-CN',
+      );
+    };
+    expect((await connect('Rd@2027#x')).outcome).toBe('ok');
+    expect((await connect('Rd@2028#x')).evidence).toMatch(/^数据库拒绝登录：用户名或密码错误\D*$/);
   });
 
   it('restores compressed SQL, and misses the RPO if the attachments are old', async () => {

@@ -3,6 +3,7 @@
 import { isInSet, needsSignature } from '@perennial/domain/probe/check-set';
 import type { AnyProbe, CheckSetContent, ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
+import { comparisonCheckId, siteForComparison } from '@perennial/domain/site-data/comparison';
 import type { AgentWork } from '@perennial/domain/upgrade/agent/task';
 import { english, msg } from '@perennial/messages/message';
 import { causeOf } from '../errors.ts';
@@ -53,7 +54,10 @@ export const runSiteCheck = async (
   if (!needsSignature(site, check)) return runProbe(check.probe, probeSiteOf(connectors, of), options);
   const set = await of.signed();
   if (!set || !isInSet(set.content, check)) return refusal(notSigned);
-  if (site.checkAgent === undefined) return runProbe(check.probe, probeSiteOf(connectors, of), options);
+  if (site.checkAgent === undefined) {
+    const seen = check.id === comparisonCheckId ? siteForComparison(site) : site;
+    return runProbe(check.probe, probeSiteOf(connectors, { ...of, site: seen }), options);
+  }
   const box = connectors.agentBox?.({ tenant, site: site.id, agent: site.checkAgent });
   if (!box) return refusal(msg('probe.noAgents'));
   const { inputs = [], signal = new AbortController().signal, beat } = options;

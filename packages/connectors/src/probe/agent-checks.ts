@@ -13,6 +13,7 @@ import {
   type ScheduledResult,
   type SiteCheck,
 } from '@perennial/domain/probe/rules';
+import { comparisonCheckId, namesDatabase } from '@perennial/domain/site-data/comparison';
 import type { AgentConfig } from '@perennial/domain/upgrade/agent/schema';
 import type { AgentWork } from '@perennial/domain/upgrade/agent/task';
 import { msg } from '@perennial/messages/message';
@@ -141,6 +142,11 @@ export const agentChecks = ({
     log(`running check set ${offered} with ${content.checks.length} checks`);
   };
 
+  const askWithDatabase: UpgradeTarget['ask'] = (question, waiting) =>
+    database === undefined || namesDatabase(target.journal?.env)
+      ? target.ask(question, waiting)
+      : target.ask({ ...question, env: { ...question.env, DATABASE_URL: database } }, waiting);
+
   if (existsSync(setFile)) use(readFileSync(setFile, 'utf8'));
   return {
     report: () => ({ ...(offered && { setHash: offered }), results: buffer.oldest(batch) }),
@@ -148,7 +154,8 @@ export const agentChecks = ({
     update: (text) => use(text ?? ''),
     run: ({ setHash, id, inputs }, signal) => {
       const check = set?.hash === setHash ? set.checks.find((one) => one.id === id) : undefined;
-      return set && check && runProbe(check.probe, set.site, { inputs, signal }).then(sendable);
+      const ask = id === comparisonCheckId ? askWithDatabase : target.ask;
+      return set && check && runProbe(check.probe, { ...set.site, ask }, { inputs, signal }).then(sendable);
     },
     onResult: (next) => {
       listener = next;

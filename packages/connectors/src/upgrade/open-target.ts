@@ -1,5 +1,7 @@
 /** Opens a site's configured target. */
+
 import { allowedAt, reservedFor } from '@perennial/domain/net/allow';
+import { encodeLogin } from '@perennial/domain/site-data/database-url';
 import type { ScriptHost, TargetRef } from '@perennial/domain/upgrade/target/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
@@ -41,7 +43,7 @@ const openJournal = async (ref: ScriptHost, host: TargetHost, more: Record<strin
   const env: Record<string, string> = { ...more };
   const secrets: string[] = [];
   for (const [name, value] of Object.entries(ref.env ?? {})) {
-    env[name] = isSecretName(value) ? await host.resolveSecret(value) : value;
+    env[name] = isSecretName(value) ? await host.resolveSecret(value) : encodeLogin(value);
     if (isSecretName(value)) secrets.push(env[name]);
   }
   return journalTarget(await shellOf(ref, host), { folder: ref.folder, env, secrets, facts: ref.facts });

@@ -1,17 +1,28 @@
 /** The routes that list and get the records of one type. */
+
 import { notFound } from '@perennial/domain/errors';
 import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
 import { listQuery } from '@perennial/domain/record/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
+import type { Locale } from '@perennial/messages/translate';
 import type { App } from '@perennial/service-kit/app';
+import { localeOf } from '@perennial/service-kit/language';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { RecordRepository } from '@perennial/store/record/repository';
 import type { z } from 'zod';
 
 /** A response schema, and the record with the computed fields that the schema adds. */
-export type View<R> = { schema: z.ZodType; of: (record: R, scope: Scope) => object | Promise<object> };
+export type View<R> = {
+  schema: z.ZodType;
+  of: (record: R, scope: Scope) => object | Promise<object>;
+};
+
+type DetailView<R> = {
+  schema: z.ZodType;
+  of: (record: R, scope: Scope, locale: Locale) => object | Promise<object>;
+};
 
 export const tagOf = ({ labels }: RecordType): string => labels.en.plural;
 
@@ -27,7 +38,7 @@ export const addReadRoutes = <R extends StoredRecord>(
   type: RecordType<R>,
   records: RecordRepository<R>,
   view: View<R>,
-  detail: View<R> = view,
+  detail: DetailView<R> = view,
 ): void => {
   const { path, idField, permissions, sortBy = 'openedAt', labels } = type;
   const shared = { method: 'get', permission: permissions.read, tag: tagOf(type) } as const;
@@ -54,7 +65,8 @@ export const addReadRoutes = <R extends StoredRecord>(
     response: detail.schema,
     handle: async (c, { respond }) => {
       const { scope } = c.var;
-      return respond(await detail.of(await findRecord(records, scope, c.req.param(idField) ?? ''), scope));
+      const record = await findRecord(records, scope, c.req.param(idField) ?? '');
+      return respond(await detail.of(record, scope, localeOf(c)));
     },
   });
 };

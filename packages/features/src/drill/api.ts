@@ -6,6 +6,8 @@ import { ticketNumber } from '@perennial/domain/ticket/schema';
 import { siteOf } from '@perennial/feature-kit/http/sites';
 import { addReadRoutes, findRecord } from '@perennial/feature-kit/record/read-routes';
 import { msg } from '@perennial/messages/message';
+import type { Locale } from '@perennial/messages/translate';
+import { localeOf } from '@perennial/service-kit/language';
 import { instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { approvalFor } from '@perennial/store/approval/find';
@@ -17,6 +19,7 @@ import { recordManualDrill, requestDrill } from './actions/request.ts';
 import { type Drill, drill as type } from './records.ts';
 import { planApproval, reportApproval } from './rules/approvals.ts';
 import { stepsOf } from './rules/checks.ts';
+import { detailIn, unconfirmedIn } from './rules/detail.ts';
 import { manualDrillBody } from './rules/manual.ts';
 import { comparisons, drillFindings, drillPhases, drillStates, outcomes } from './rules.ts';
 
@@ -66,6 +69,7 @@ const summarySchema = model('DrillSummary', {
 const drillSchema = model('Drill', {
   ...summarySchema.shape,
   cancelling: z.boolean().optional(),
+  unconfirmed: z.string().optional().describe('What a partial comparison could not confirm'),
   steps: z.array(
     z.object({
       id: z.string(),
@@ -91,11 +95,14 @@ const summaryOf = (drill: Drill) => ({ ...drill, manual: drill.plan.manual });
 export const routes: Routes = (app, deps) => {
   const { store, now } = deps;
   const tag = type.labels.en.plural;
-  const detailOf = async (drill: Drill) => ({
+  const detailOf = async (drill: Drill, locale: Locale) => ({
     ...summaryOf(drill),
+    unconfirmed: drill.result?.comparison === 'partial' ? unconfirmedIn(locale, drill.steps) : undefined,
     steps: stepsOf(drill.plan).map((step) => {
       const ran = drill.steps.find(({ id }) => id === step.id);
-      return ran ? { ...ran, tookMs: ran.endedAt - ran.startedAt } : step;
+      return ran
+        ? { ...ran, detail: detailIn(locale, ran.detail), tookMs: ran.endedAt - ran.startedAt }
+        : step;
     }),
     approval: await approvalFor(store, planApproval(drill)),
     reportHash: drill.report?.hash,
@@ -107,7 +114,7 @@ export const routes: Routes = (app, deps) => {
     type,
     store.drills,
     { schema: summarySchema, of: summaryOf },
-    { schema: drillSchema, of: detailOf },
+    { schema: drillSchema, of: (drill, _scope, locale) => detailOf(drill, locale) },
   );
 
   route(app, {
@@ -127,7 +134,7 @@ export const routes: Routes = (app, deps) => {
       const { ticket } = await readBody();
       const metering = await meteringOf(deps, scope, { ticket, kind: 'drill', customers: [site.customer] });
       const drill = await withinContracts(deps, scope, now(), requestDrill(deps, scope, site, metering));
-      return respond(await detailOf(drill), 201);
+      return respond(await detailOf(drill, localeOf(c)), 201);
     },
   });
 
@@ -153,7 +160,7 @@ export const routes: Routes = (app, deps) => {
         now(),
         recordManualDrill(deps, scope, site, metering, manual),
       );
-      return respond(await detailOf(drill), 201);
+      return respond(await detailOf(drill, localeOf(c)), 201);
     },
   });
 
@@ -183,7 +190,7 @@ export const routes: Routes = (app, deps) => {
         const command = { key: found.no, receivedAt: c.var.receivedAt };
         await giveApproval(deps, scope, asked, { name: 'withdraw', body: { reason } }, command);
       }
-      return respond(await detailOf(drill ?? found));
+      return respond(await detailOf(drill ?? found, localeOf(c)));
     },
   });
 };

@@ -34,7 +34,7 @@ const drillSheet = (drill: Got<'/v1/drills/{no}'>): string =>
       details:
         drill.manual?.evidence ??
         (drill.result &&
-          `${text()('drill.files')}: ${text()('drill.filesRestored', { n: drill.result.files ?? 0 })} · ${comparisonText(text(), drill.result, drill.steps)}`),
+          `${text()('drill.files')}: ${text()('drill.filesRestored', { n: drill.result.files ?? 0 })} · ${comparisonText(text(), drill.result, drill.unconfirmed)}`),
     }),
     drill.manual
       ? text()('manual.notice')

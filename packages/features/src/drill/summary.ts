@@ -11,6 +11,7 @@ import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import type { Drill } from './records.ts';
 import { comparisonText } from './rules/comparison-text.ts';
+import { unconfirmedIn } from './rules/detail.ts';
 import { manualResult } from './rules/manual.ts';
 import type { DrillResult } from './rules.ts';
 
@@ -71,7 +72,7 @@ export const drillReportSummary = (drill: Drill, result: DrillResult): Summary =
     time: [common('atOnce')],
     unchecked: [
       t(drill.plan.manual ? 'manual.unchecked' : 'unchecked'),
-      !drill.plan.manual && comparisonText(recoveryTexts(locale), result, drill.steps),
+      !drill.plan.manual && comparisonText(recoveryTexts(locale), result, unconfirmedIn(locale, drill.steps)),
     ],
     refusal: [t('report.refusal')],
   }));

@@ -4,7 +4,7 @@ import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { inBothLanguages } from '@perennial/messages/translate';
 import { capacityProbes } from '../capacity/actions/collect.ts';
-import { declaredEngine } from '../product/actions/dialect.ts';
+import { engineOfSite } from '../product/actions/dialect.ts';
 import { productOfSite } from '../product/queries/of-site.ts';
 import type { Product } from '../product/records.ts';
 import { checklistWith } from '../product/rules/defaults.ts';
@@ -47,6 +47,7 @@ export const checksAt = async (
     }),
   );
   const checks = [...new Map(items.map((one) => [one.id, one])).values(), ...capacity];
-  const engine = await declaredEngine(store, scope, site);
+  // What `runInDialect` tries first.
+  const engine = (await engineOfSite(store, scope, site)) ?? 'postgresql';
   return checks.map((check) => ({ ...check, probe: inDialect(check.probe, engine) }));
 };

@@ -152,8 +152,9 @@ export const routes: Routes = (app, deps) => {
     handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { id, customer } = await siteOf(store, scope, c.req.param('id'));
-      if (!(await securitySettingsAt(store, scope, id)))
-        throw invalidField('', 'noPolicy', msg('review.noPolicy', { site: id }));
+      const settings = await securitySettingsAt(store, scope, id);
+      if (!settings) throw invalidField('', 'noPolicy', msg('review.noPolicy', { site: id }));
+      if (!settings.engine) throw invalidField('', 'noEngine', msg('siteTest.noEngine', { site: id }));
       const review = await withinContracts(deps, scope, now(), openReview(deps, scope, { id, customer }));
       return respond(viewOf(review), 201);
     },

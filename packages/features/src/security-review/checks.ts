@@ -8,5 +8,5 @@ import { reviewChecks } from './rules/checks.ts';
 /** The queries of the site's security reviews. */
 export const checksAt = async (store: Store, scope: Scope, site: Site): Promise<SiteCheck[]> => {
   const settings = await securitySettingsAt(store, scope, site.id);
-  return settings ? reviewChecks(settings) : [];
+  return settings?.engine ? reviewChecks(settings) : [];
 };

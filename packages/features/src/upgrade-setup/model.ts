@@ -7,15 +7,16 @@ import { productId } from '@perennial/domain/register/id';
 import { customerRow, personRow, siteRow } from '@perennial/domain/register/schema';
 import { releaseKinds } from '@perennial/domain/release/rules';
 import { range, version } from '@perennial/domain/release/versions';
+import { isDatabaseUrl } from '@perennial/domain/site-data/database-url';
 import { agentConfig } from '@perennial/domain/upgrade/agent/schema';
 import { step } from '@perennial/domain/upgrade/plan/schema';
 import { z } from 'zod';
 import { parseWindow } from './rules/window.ts';
-import { isDatabaseUrl, signerRoles } from './rules.ts';
+import { signerRoles } from './rules.ts';
 
 const script = step.shape.run;
 const list = z.string().transform((text) => text.split(/[,，、]/).flatMap((item) => item.trim() || []));
-const databaseUrl = z.string().refine(isDatabaseUrl, rule('upgradeSetup.databaseUrl'));
+const databaseUrl = z.string().refine(isDatabaseUrl, rule('secret.databaseUrl'));
 
 export const answers = {
   customer: customerRow.shape.name,

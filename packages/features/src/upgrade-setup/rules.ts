@@ -55,7 +55,3 @@ export const withInstalled = (
   { installed = [] }: { installed?: ReleaseRef[] },
   entered: ReleaseRef,
 ): ReleaseRef[] => [entered, ...installed.filter(({ product }) => product !== entered.product)];
-
-/** An application's own form, such as `jdbc:mysql://` or `mysql+pymysql://`, does not work for backups. */
-export const isDatabaseUrl = (text: string): boolean =>
-  /^(postgres(ql)?|mysql|mariadb):\/\//.test(text) && URL.canParse(text);

@@ -3,6 +3,8 @@
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { DomainError } from '@perennial/domain/errors';
 import { dateAt } from '@perennial/domain/time/dates';
+import { localize } from '@perennial/messages/localize';
+import type { Text } from '@perennial/messages/message';
 import type { BackupPolicy } from '../../backup-policy/records.ts';
 import { drillDueAt } from '../../backup-policy/rules/status.ts';
 import type { UseCaseDeps } from '../../deps.ts';
@@ -32,12 +34,12 @@ export const trackDrills = async (deps: UseCaseDeps, policy: BackupPolicy): Prom
   const site = await store.registers.get(scope, 'sites', id);
   if (!site || !(await store.contracts.inForce(scope, customer, now(), id))) return;
 
-  const lines: string[] = [];
+  const lines: Text[] = [];
   // One request for each due date: a drill that the customer rejected is not requested again.
   if (((await newest())?.openedAt ?? 0) < dueAt)
     await requestDrill(deps, scope, site, { metered: true }).catch((error: unknown) => {
       if (!(error instanceof DomainError) || error.code !== 'request.invalid') throw error;
-      lines.push(error.message);
+      lines.push(error.text);
     });
   if (lines.length === 0 && now() < dueAt + graceMs) return;
   const words = { site: site.name, date: dateAt(site.timeZone, dueAt) };
@@ -50,7 +52,7 @@ export const trackDrills = async (deps: UseCaseDeps, policy: BackupPolicy): Prom
     texts: findingTexts(
       (t) => t('drill.overdueTitle', words),
       (t) => t('drill.overdueText', words),
-      () => lines,
+      (locale) => lines.map((line) => localize(line, locale)),
     ),
   });
 };

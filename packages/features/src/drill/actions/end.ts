@@ -11,6 +11,7 @@ import { endFinding, openFinding } from '../../ticket/actions/finding.ts';
 import { type Drill, type DrillReport, drill as type } from '../records.ts';
 import { reportApproval } from '../rules/approvals.ts';
 import { stepsOf } from '../rules/checks.ts';
+import { detailIn } from '../rules/detail.ts';
 import { manualResult } from '../rules/manual.ts';
 import { resultOf } from '../rules.ts';
 import { drillReportSummary } from '../summary.ts';
@@ -79,11 +80,16 @@ export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> =
         run: no,
         level: outcome === 'failed' ? 'P2' : 'P3',
         texts: findingTexts(
-          (t) => t('drill.title', { no }),
+          (t) => t(outcome === 'failed' ? 'drill.title' : 'drill.inconclusiveTitle', { no }),
           (t) => t('drill.text', { site }),
           (locale) => [
             ...findings.map((finding) => recoveryTexts(locale)(`finding.${finding}`)),
-            ...steps.filter((step) => step.outcome !== 'passed').map(({ id, detail }) => `${id}: ${detail}`),
+            ...steps
+              .filter((step) => step.outcome !== 'passed')
+              .map(
+                ({ phase, name, detail }) =>
+                  `${name ?? recoveryTexts(locale)(`phase.${phase}`)}: ${detailIn(locale, detail)}`,
+              ),
           ],
         ),
       });

@@ -10,12 +10,11 @@ import { runsOnWindows } from '@perennial/store/agent/platform';
 import type { PolicySettings } from '../../backup-policy/model.ts';
 import { clockSkewMs } from '../../backup-policy/rules/evidence.ts';
 import type { UseCaseDeps } from '../../deps.ts';
-import { productOfSite } from '../../product/queries/of-site.ts';
 import { coverageOfSite } from '../../site-test/queries/coverage.ts';
+import { planAt } from '../queries/plan.ts';
 import type { Drill, DrillPlan } from '../records.ts';
 import { drillChecks } from '../rules/checks.ts';
 import type { ManualDrill } from '../rules/manual.ts';
-import { planOf } from '../rules/plan.ts';
 import type { Target, Targets } from '../rules.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
@@ -69,17 +68,12 @@ export const requestDrill = (deps: Deps, scope: Scope, site: Site, metering: Met
     const { store } = deps;
     if (await runsOnWindows(store, scope, site.checkAgent))
       throw invalidField('/site', 'windows', msg('drill.windows', { site: site.id }));
-    const wanted = planOf(
-      settings,
-      site,
-      (await productOfSite(store, scope, site))?.file,
-      await coverageOfSite(store, scope, site.id),
-    );
-    if (!wanted) throw invalidField('/site', 'noSettings', msg('drill.noSettings', { site: site.id }));
+    const found = await planAt(store, scope, site, settings, await coverageOfSite(store, scope, site.id));
+    if ('missing' in found) throw invalidField('/site', found.missing, found.text);
     const signed = await store.checkSets.signed(scope.tenant, site.id);
-    if (!signed || !drillChecks(wanted).every((check) => isInSet(signed.content, check)))
+    if (!signed || !drillChecks(found.plan).every((check) => isInSet(signed.content, check)))
       throw invalidField('/site', 'notSigned', msg('drill.notSigned', { site: site.id }));
-    return wanted;
+    return found.plan;
   });
 
 /** It counts once the customer's owner has confirmed it. @throws DomainError `request.invalid`, EntitlementsRefused */

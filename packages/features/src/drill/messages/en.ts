@@ -27,10 +27,22 @@ export const summary = {
   'report.refusal': 'The report stays unsigned. Its result does not change.',
 } as const;
 
+/** What the comparison script names when it cannot read it. */
+export const unread = {
+  database: 'the database',
+  named: 'database {name}',
+  list: "the site''s list, which is too long",
+  attachments: 'the attachments, because no product file names their folders',
+} as const;
+
 export const errors = {
   'drill.windows':
     'Site {site} runs on Windows, where automated drills are not supported. Record a manual drill instead.',
   'drill.noSettings': 'The backup policy of site {site} has no drill settings.',
+  'drill.noTarget':
+    'Site {site} cannot run a drill’s scripts. Install a site agent, or fill in Running commands under Connect directly (the site’s target).',
+  'drill.noDatabase':
+    'A drill compares its copy with the live database, and site {site} names none. Store a connection string that ends with the database’s name under Connect directly.',
   'drill.notSigned':
     'The customer has not signed the drill scripts of site {site}. Ask them to sign its check set first.',
   'drill.endsBeforeStart': 'The drill must end after it starts.',

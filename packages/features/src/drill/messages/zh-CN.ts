@@ -28,9 +28,20 @@ export const summary = {
   'report.refusal': '报告保持未签署，演练结论不变。',
 } satisfies Translation<typeof en.summary>;
 
+export const unread = {
+  database: '生产数据库',
+  named: '数据库 {name}',
+  list: '站点清单（过长）',
+  attachments: '附件（产品文件未指定附件目录）',
+} satisfies Translation<typeof en.unread>;
+
 export const errors = {
   'drill.windows': '站点 {site} 运行在 Windows 上，不支持自动演练。请改为登记人工演练。',
   'drill.noSettings': '站点 {site} 的备份策略中没有演练设置。',
+  'drill.noTarget':
+    '站点 {site} 无法运行演练脚本。请安装站点代理，或在“直接连接”中填写“执行命令”（站点的 target）。',
+  'drill.noDatabase':
+    '演练需要将副本与生产库比对，但站点 {site} 未指定数据库。请在“直接连接”中保存以数据库名结尾的连接串。',
   'drill.notSigned': '客户尚未签署站点 {site} 的演练脚本，请先提请客户签署检查集。',
   'drill.endsBeforeStart': '结束时间须晚于开始时间。',
   'drill.recoveredTo': '请填写副本中最新数据的时间，且不得晚于演练开始时间。',

@@ -10,6 +10,7 @@ import { signaturesSection, signedItemOf } from '@perennial/report-layout/page/s
 import { recoveryTexts } from '../../protection/messages.ts';
 import type { DrillReport } from '../records.ts';
 import { comparisonText } from '../rules/comparison-text.ts';
+import { detailIn, unconfirmedIn } from '../rules/detail.ts';
 import type { Outcome } from '../rules.ts';
 
 const tones: Record<Outcome, Tone> = {
@@ -50,7 +51,7 @@ export const drillDocument = (
       : t('report.methodDump');
   };
   const marked = (text: string): string => (plan.manual ? t('manual.marked', { text }) : text);
-  const comparison = comparisonText(t, result, steps);
+  const comparison = comparisonText(t, result, unconfirmedIn(lang, steps));
   const coverage: [string, Cell][] = plan.manual
     ? []
     : [
@@ -130,7 +131,10 @@ export const drillDocument = (
                 rows: steps.map(({ id, phase, name, outcome, detail, startedAt, endedAt }) => [
                   {
                     text: [t(`phase.${phase}`), name].filter(Boolean).join(' · '),
-                    note: [plan.checks.find((check) => `check/${check.id}` === id)?.query, detail]
+                    note: [
+                      plan.checks.find((check) => `check/${check.id}` === id)?.query,
+                      detailIn(lang, detail),
+                    ]
                       .filter(Boolean)
                       .join(' · '),
                   },

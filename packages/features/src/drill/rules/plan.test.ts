@@ -8,7 +8,7 @@ import { productFile } from '../../product/model.ts';
 import { drillChecks } from './checks.ts';
 import { planOf } from './plan.ts';
 
-const site = { id: 'plant', timeZone: 'UTC' };
+const site = { id: 'plant', timeZone: 'UTC', engine: 'postgresql' };
 const checks = [{ id: 'lots', name: 'Lots', query: 'SELECT true' }];
 const policy = (drill: object, stanza?: string) =>
   closed(policyShape).parse({ rpo: '1h', rto: '4h', stanza, drill: { scratch: '/srv/drills', ...drill } });

@@ -1,14 +1,17 @@
 import { createLogger } from '@perennial/service-kit/logger';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readBasis } from '../../approval/api/basis/read.ts';
+import { wantedChecks } from '../../check-set/actions/propose.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { requestDrill } from '../../drill/actions/request.ts';
+import { openDueReview } from '../../security-review/actions/open.ts';
 import { runReview } from '../../security-review/actions/run.ts';
 import { runTasks } from '../../testing/run-tasks.ts';
 import { aContract } from '../../testing/tenant.ts';
 import { openWorld, type World } from '../../testing/world.ts';
 import { recoveryFigures } from '../queries/figures.ts';
 import { someDrillSettings } from '../testing/access-cases.ts';
+import { prepareForDrills } from '../testing/drill-site.ts';
 
 const hour = 3_600_000;
 const site = '/v1/sites/acme-shanghai';
@@ -16,6 +19,7 @@ let world: World;
 let deps: UseCaseDeps;
 beforeAll(async () => {
   world = await openWorld();
+  for (const id of ['acme-shanghai', 'bohai-tianjin']) await prepareForDrills(world, id);
   const command = async (workflowId, envelope) => void world.given.push({ workflowId, envelope });
   deps = {
     store: world.store,
@@ -127,7 +131,7 @@ test('a due drill is requested once, and an overdue one has a ticket until a dri
     }));
   expect(await onDay(1)).toEqual({ drills: [], ticket: undefined });
   const unsigned = await onDay(2);
-  expect(unsigned).toMatchObject({ drills: [], ticket: { description: expect.stringContaining('sign') } });
+  expect(unsigned).toMatchObject({ drills: [], ticket: { description: expect.stringContaining('签署') } });
   clock.now = start;
   await decide((await send(`${other}/check-sets`)).approval.no, 'approved');
   const [requested] = (await onDay(3)).drills;
@@ -372,4 +376,44 @@ test('an upgrade closes a patch deadline, but not one to a release without an SB
   ]);
   await send('/v1/advisories', osv('D-1', { aliases: [] }));
   expect(await readBy('acme')).toEqual([['A-1', 'C-1'], 200]);
+});
+
+test('the engine comes from the connection, and what a review or a drill lacks is named before any signature', async () => {
+  const [{ store }, scope, path] = [world, world.scopeOf('lead'), '/v1/sites/acme-new'];
+  const row = { ...(await store.registers.get(scope, 'sites', 'acme-shanghai')), id: 'acme-new' };
+  const save = async (fields) => {
+    const saved = { ...row, database: undefined, target: undefined, ...fields };
+    await store.registers.put(scope, 'sites', [JSON.parse(JSON.stringify(saved))], 'test');
+    return (await wantedChecks(store, scope, saved)).checks.map(({ id }) => id);
+  };
+  const refusal = async (what) => (await send(`${path}/${what}`, {})).errors[0].code;
+  await save({});
+  await send(`${path}/security-policy`, {}, 'PUT');
+  const drill = { scratch: '/srv/drills', restore: { kind: 'built-in' } };
+  await send(`${path}/backup-policy`, { rpo: '1h', rto: '4h', drill }, 'PUT');
+  expect([await refusal('security-reviews'), await refusal('drills')]).toEqual(['noEngine', 'noEngine']);
+  const policy = await store.securityPolicies.get(scope, 'acme-new');
+  await openDueReview(deps, { ...policy, openedAt: 0 });
+  expect((await store.securityReviews.list(scope, { site: 'acme-new' })).items).toEqual([]);
+
+  await send('/v1/secrets', { name: 'READ', value: 'mysql://reader:Rd@2027#x@db:5906' });
+  const [readOnlyConnection, target] = ['secret:READ', { kind: 'script', folder: '/srv/erp' }];
+  expect([await save({ readOnlyConnection }), await refusal('drills')]).toEqual([[], 'noTarget']);
+  expect([await save({ readOnlyConnection, target }), await refusal('drills')]).toEqual([[], 'noDatabase']);
+  await send('/v1/secrets', {
+    name: 'READ',
+    value: 'mysql://reader:Rd@2027#x@db:5906/zt001',
+    reason: 'name',
+  });
+  expect(await save({ readOnlyConnection, target })).toContain('drill/compare');
+  expect(await refusal('drills')).toBe('notSigned');
+
+  const queries = [];
+  const run = async ({ check }) => {
+    queries.push(check.probe.query);
+    return { outcome: 'ok', rows: [], evidence: '' };
+  };
+  await runReview(deps, run, { tenant: 'north', id: (await send(`${path}/security-reviews`)).no });
+  expect(queries.join()).toContain('mysql.');
+  expect(queries.join()).not.toContain('pg_');
 });

@@ -1,4 +1,5 @@
 /** The commands of prevention against intake itself. The worker's part is played by its use cases. */
+
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { folderWith } from '@perennial/cli/testing/files';
@@ -11,10 +12,12 @@ import { loadDrill } from '../../drill/actions/run.ts';
 import { stepHealthCheck } from '../../health-check/actions/step.ts';
 import { runReview } from '../../security-review/actions/run.ts';
 import { openPreventive } from '../../testing/preventive.ts';
+import { prepareForDrills } from '../testing/drill-site.ts';
 
 let [t, served, folder] = [];
 beforeAll(async () => {
   t = await openPreventive();
+  await prepareForDrills(t.world, 'acme-shanghai');
   [served, folder] = [await serve(t.world.app), await folderWith({})];
 });
 afterAll(async () => {

@@ -288,6 +288,7 @@ export const mail = {
     '{state, select, failed {The last backup of {site} failed.} late {{site} has no good backup within the time that its policy allows.} archiveStale {{site} has archived no WAL for longer than its RPO. Check archive_command and archive_timeout.} repositoryStale {Repository {repositories} of {site} has no recent backup or WAL. If it is written less often on purpose, set its interval in the policy’s repositories.} other {{site} has sent no evidence of a backup.}} Last good backup: {last}. {detail}',
   'backup.recovered': '{site} has a good backup again.',
   'drill.title': 'Drill {no} did not pass',
+  'drill.inconclusiveTitle': 'Drill {no} was inconclusive',
   'drill.text':
     'The drill at {site} did not prove that the backup restores within its targets. Fix the cause and repeat it.',
   'drill.approve':
@@ -308,6 +309,8 @@ export const mail = {
   'agent.back': 'Site agent {id} is reporting again.',
   'findings.title': 'Findings of security review {no}',
   'findings.text': 'These checks at {site} have findings or could not run. The review has the details.',
+  'findings.blockedTitle': 'The security review of {site} cannot start',
+  'findings.blockedText': 'The review is due, and starts by itself once this is corrected.',
   'findings.none': 'Security review {no} has no findings.',
   'accounts.sign':
     'I have reviewed every account of site {site} ({no}). I confirm {confirmed} and revoke {revoked}.',

@@ -276,6 +276,7 @@ export const mail = {
     '{state, select, failed {{site} 最近一次备份失败。} late {{site} 未在策略规定的时间内完成有效备份。} archiveStale {{site} 的 WAL 归档停滞时间已超过 RPO，请检查 archive_command 和 archive_timeout。} repositoryStale {{site} 的备份库 {repositories} 未按时收到备份或 WAL。如果该库本就不常备份，请在策略的 repositories 中单独设置间隔。} other {{site} 未上报任何备份记录。}}最近一次有效备份：{last}。{detail}',
   'backup.recovered': '{site} 已恢复正常备份。',
   'drill.title': '灾备演练 {no} 未通过',
+  'drill.inconclusiveTitle': '灾备演练 {no} 结果无法判定',
   'drill.text': '{site} 的演练未能证明备份可在目标时间内恢复，请排除原因后重新演练。',
   'drill.approve':
     '本人同意服务商将站点 {site} 的最新备份恢复到临时目录 {scratch}，校验后删除（演练 {no}）。',
@@ -293,6 +294,8 @@ export const mail = {
   'agent.back': '站点代理 {id} 已恢复上报。',
   'findings.title': '安全审查 {no} 发现问题',
   'findings.text': '{site} 的以下检查项发现问题或未能执行，详情见审查记录。',
+  'findings.blockedTitle': '{site} 的安全审查无法开始',
+  'findings.blockedText': '审查已到期，排除以下原因后将自动开始。',
   'findings.none': '安全审查 {no} 未发现问题。',
   'accounts.sign': '本人已逐一审查站点 {site} 的账号（{no}），确认保留 {confirmed} 个，撤销 {revoked} 个。',
   'revoke.title': '撤销 {site} 的账号',

@@ -33,6 +33,13 @@ test('a secret goes in and never comes out', async () => {
   }
 });
 
+test('a connection string may have any password, and one without a server is refused unseen', async () => {
+  expect((await put({ name: 'TYPED', value: 'mysql://reader:Rd@2027#x@db:5906/zt001' })).status).toBe(201);
+  const { status, json } = await put({ name: 'CUT', value: 'mysql://reader:Rd@2027#x' });
+  expect([status, json.errors[0].path]).toEqual([422, '/value']);
+  expect(JSON.stringify([json.detail, json.errors])).not.toMatch(/Rd|2027/);
+});
+
 test('another value under the same name wants a reason', async () => {
   expect((await put({ name: 'TURN', value: 'first' })).status).toBe(201);
   const refused = await put({ name: 'TURN', value: 'second' });

@@ -3,6 +3,7 @@
 import { notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { reasonIfChanged } from '@perennial/domain/reason/schema';
+import { engineOfUrl, isDatabaseUrl } from '@perennial/domain/site-data/database-url';
 import { msg } from '@perennial/messages/message';
 import { needReason } from '@perennial/service-kit/reason';
 import { instant, list, model } from '@perennial/service-kit/response';
@@ -19,7 +20,8 @@ const secretBody = z.strictObject({
   value: z
     .string()
     .min(1, rule('input.notEmpty'))
-    .max(16_384, rule('input.maxLength', { max: 16_384 })),
+    .max(16_384, rule('input.maxLength', { max: 16_384 }))
+    .refine((text) => !engineOfUrl(text) || isDatabaseUrl(text), rule('secret.databaseUrl')),
   reason: reasonIfChanged,
 });
 

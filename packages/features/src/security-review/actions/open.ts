@@ -1,7 +1,11 @@
 import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { localize } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import type { UseCaseDeps } from '../../deps.ts';
-import { systemScope } from '../../protection/actions/ticket.ts';
+import { engineOfSite } from '../../product/actions/dialect.ts';
+import { findingTexts, systemScope } from '../../protection/actions/ticket.ts';
+import { openFinding } from '../../ticket/actions/finding.ts';
 import type { SecurityPolicy, SecurityReview } from '../records.ts';
 
 /** Replaces a review whose accounts were never all decided. Returns one that is running or awaits its signature. */
@@ -43,6 +47,21 @@ export const openDueReview = async (deps: UseCaseDeps, policy: SecurityPolicy): 
   const [last] = (await store.securityReviews.list(scope, { site: policy.id, limit: 1 })).items;
   if (last?.state === 'running' || last?.state === 'awaitingSignature' || reviewDueAt(policy, last) > now())
     return;
-  if (await store.contracts.inForce(scope, policy.customer, now(), policy.id))
-    await openReview(deps, scope, policy);
+  const { id, customer } = policy;
+  const site = await store.registers.get(scope, 'sites', id);
+  if (!site || !(await store.contracts.inForce(scope, customer, now(), id))) return;
+  if (await engineOfSite(store, scope, site)) return void (await openReview(deps, scope, policy));
+  // The next review continues this ticket with its findings, or ends it.
+  await openFinding(deps, scope, {
+    key: `security-review/${id}/${reviewDueAt(policy, last)}`,
+    fingerprint: `security-review/site/${id}`,
+    site: id,
+    run: 'security-policy',
+    level: 'P3',
+    texts: findingTexts(
+      (t) => t('findings.blockedTitle', { site: site.name }),
+      (t) => t('findings.blockedText'),
+      (locale) => [localize(msg('siteTest.noEngine', { site: site.name }), locale)],
+    ),
+  });
 };

@@ -1,4 +1,5 @@
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
+import { english } from '@perennial/messages/message';
 import { registeredName } from '@perennial/store/register/name';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { RunCheck } from '../../drill/actions/run.ts';
@@ -17,9 +18,13 @@ import {
 } from '../rules/checks.ts';
 import { securitySettingsAt } from './settings.ts';
 
-const examine = async ({ store }: UseCaseDeps, run: RunCheck, { tenant, site }: SecurityReview) => {
+const examine = async ({ store, now }: UseCaseDeps, runCheck: RunCheck, { tenant, site }: SecurityReview) => {
   const scope = systemScope(tenant);
   const settings = (await securitySettingsAt(store, scope, site)) ?? { everyDays: 1 };
+  const evidence = english('siteTest.noEngine', { site });
+  const run: RunCheck = settings.engine
+    ? runCheck
+    : async () => ({ at: now(), tookMs: 0, outcome: 'refused', evidence });
   const queries = queriesOf(settings);
   const checks: ReviewCheck[] = [];
   for (const query of queries)

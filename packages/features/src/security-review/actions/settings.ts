@@ -1,5 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import { declaredEngine } from '../../product/actions/dialect.ts';
+import { engineOfSite } from '../../product/actions/dialect.ts';
 import { productOfSite } from '../../product/queries/of-site.ts';
 import { securityWith } from '../../product/rules/defaults.ts';
 import type { Store } from '../../store.ts';
@@ -22,5 +22,5 @@ export const securitySettingsAt = async (
     policy?.settings ?? { everyDays: securityShape.everyDays.parse(undefined) },
     product,
   );
-  return site ? { ...settings, engine: await declaredEngine(store, scope, site) } : settings;
+  return site ? { ...settings, engine: await engineOfSite(store, scope, site) } : settings;
 };

@@ -32,7 +32,7 @@ export const help = {
   'security-review <no>': 'review number, e.g. SR-1001',
   'security-review <accounts>': 'account names from `security-review show`',
   'security-review configure': "set a site's security policy",
-  'security-review configure <file>': 'policy as YAML or JSON (default: the checks for PostgreSQL)',
+  'security-review configure <file>': 'policy as YAML or JSON (default: the built-in checks)',
   'security-review configure --reason': 'why the policy changes',
   'security-review start': 'start a review now',
   'security-review list': 'list reviews, newest first',

@@ -34,7 +34,7 @@ export const help = {
   'security-review <no>': '审查编号，如 SR-1001',
   'security-review <accounts>': '账号名称，见 `security-review show`',
   'security-review configure': '设置站点的安全策略',
-  'security-review configure <file>': 'YAML 或 JSON 格式的策略文件（默认使用 PostgreSQL 检查项）',
+  'security-review configure <file>': 'YAML 或 JSON 格式的策略文件（默认使用内置检查项）',
   'security-review configure --reason': '变更原因',
   'security-review start': '立即发起审查',
   'security-review list': '列出审查，最新的在前',

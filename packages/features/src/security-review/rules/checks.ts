@@ -12,7 +12,7 @@ import { sharedAccountsIn } from './shared-accounts.ts';
 
 export type ReviewQuery = { id: string; name?: string | undefined; query: string };
 
-/** `engine` comes from the product file or the register. Default: PostgreSQL. */
+/** No query is run or signed while `engine` is unknown. */
 export type ReviewSettings = SecuritySettings & { engine?: DatabaseEngine | undefined };
 
 const maxFindings = 200;

@@ -1,6 +1,4 @@
 export const errors = {
-  'upgradeSetup.databaseUrl':
-    'Enter a URL such as mysql://erp:PASSWORD@localhost/erp. Write # ? / and @ in the password as %23 %3F %2F and %40',
   'upgradeSetup.future': 'The date must not be in the future',
   'upgradeSetup.windowFormat': 'Enter days and times, such as "sat,sun 22:00-04:00" or "daily 01:00-05:00"',
   'upgradeSetup.undecided':
@@ -35,7 +33,7 @@ export const setup = {
     'If a folder or database URL is wrong, correct it in the agent’s file, restart the agent, and test again.',
   'coverHint': 'To include further account sets, name them in the product’s settings.',
   'invalidUrl':
-    'A database’s URL must begin with postgresql:// or mysql://. Write # ? / and @ in its password as %23 %3F %2F and %40.',
+    'The connection string must have the form mysql://USER:PASSWORD@HOST:PORT/DATABASE, or begin with postgresql://. Check the host, port and database after the last @.',
   'ask.site': 'Site’s name',
   'ask.installed': 'Installed version',
   'ask.url': 'The ERP’s URL, as seen from its server',

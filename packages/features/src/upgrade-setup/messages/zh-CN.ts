@@ -2,8 +2,6 @@ import type { Translation } from '@perennial/messages/translate';
 import type * as en from './en.ts';
 
 export const errors = {
-  'upgradeSetup.databaseUrl':
-    '请按 mysql://erp:密码@localhost/erp 的格式填写。密码中的 # ? / @ 须写作 %23 %3F %2F %40',
   'upgradeSetup.future': '日期不能晚于今天',
   'upgradeSetup.windowFormat': '请填写星期和时间，如“周六,周日 22:00-04:00”或“每天 01:00-05:00”',
   'upgradeSetup.undecided':
@@ -34,7 +32,8 @@ export const setup = {
   'waitsFor': '此步骤由{role, select, lead {组长} other {管理员}}完成',
   'fixAgent': '如果目录或数据库连接串有误，请修改代理的配置文件，重启代理后重新测试。',
   'coverHint': '如需纳入其他账套，请在“编辑产品”中填写。',
-  'invalidUrl': '数据库连接串须以 postgresql:// 或 mysql:// 开头；密码中的 # ? / @ 须写作 %23 %3F %2F %40。',
+  'invalidUrl':
+    '连接串格式应为 mysql://用户名:密码@主机:端口/数据库，或以 postgresql:// 开头。请检查最后一个 @ 之后的主机、端口和数据库名。',
   'ask.site': '站点名称',
   'ask.installed': '当前版本',
   'ask.url': 'ERP 访问地址（在其服务器上可访问）',

@@ -36,6 +36,10 @@ export const probe = {
   'probe.sqlServer':
     'Live connections to SQL Server are not supported. Use an HTTP or TCP probe, or upload the query’s result.',
   'probe.notDatabaseUrl': 'The connection must be a postgres:// or mysql:// URL',
+  'probe.credentials':
+    'The database refused the user name or password. Correct the connection string, and check that the account may connect from this host.',
+  'probe.unknownDatabase':
+    'The database does not exist, or the account has no access to it. Check its name and the account’s grants.',
   'probe.mayWrite': 'The database role {privilege}. Use a role that can only read.',
   'probe.serverSpace': 'Not checked: the database server needs {size} MB free for a test restore.',
   'probe.backupFolder': 'Backups can be written to {folder}.',

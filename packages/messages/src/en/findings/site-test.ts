@@ -28,6 +28,8 @@ export const siteTest = {
   'siteTest.noFolder': 'The folder {folder} does not exist or is not writable. Check target.folder.',
   'siteTest.folderWritable': 'The folder {folder} is writable.',
   'siteTest.otherEngine': 'The site’s database is {found}, but engine is set to {engine}.',
+  'siteTest.noEngine':
+    'The database engine of site {site} is unknown. Enter PostgreSQL, MySQL or MariaDB as the site’s Database, or store its connection string.',
   'siteTest.connected': 'Connected to the database as {user}.',
   'siteTest.queryRan': 'The query ran without an error.',
   'siteTest.syntaxError': 'Syntax error in the script {path}: {detail}',

@@ -21,6 +21,8 @@ export const connect = {
   'ownerHint': 'For backups and upgrades.',
   'reader': 'Connection string of a read-only role',
   'readerHint': 'For monitors, health checks and dashboards. The role must not be able to write.',
+  'invalidUrl':
+    'The connection string must have the form mysql://USER:PASSWORD@HOST:PORT/DATABASE, or begin with postgresql://. Check the host, port and database after the last @.',
   'commands': 'Running commands',
   'commandsHint': 'For drills and upgrades.',
   'variables': 'Environment variables',

@@ -11,6 +11,7 @@ import { coverage } from './coverage.ts';
 import { data } from './data.ts';
 import { deliver } from './deliver.ts';
 import { delta } from './delta.ts';
+import { drill } from './drill.ts';
 import { edit } from './edit.ts';
 import { encoding } from './encoding.ts';
 import { engine } from './engine.ts';
@@ -60,6 +61,7 @@ export const findings = {
   ...comparison,
   ...data,
   ...delta,
+  ...drill,
   ...edit,
   ...encoding,
   ...engine,

@@ -33,6 +33,8 @@ export const probe = {
     '密钥只能发往站点的 url，或 PERENNIAL_SITE_ALLOW 中专为该站点列出的主机，不能发往 {origin}。',
   'probe.sqlServer': '不支持直接连接 SQL Server。请改用 HTTP 或 TCP 探测，或上传查询结果。',
   'probe.notDatabaseUrl': '连接串须以 postgres:// 或 mysql:// 开头',
+  'probe.credentials': '数据库拒绝登录：用户名或密码错误，或该账号不允许从此主机连接。请更正连接串。',
+  'probe.unknownDatabase': '数据库不存在，或该账号无权访问。请检查数据库名和账号授权。',
   'probe.mayWrite': '该数据库账号有写权限（{privilege}），请改用只读账号。',
   'probe.serverSpace': '未检查：数据库服务器须有 {size} MB 可用空间，用于试恢复。',
   'probe.backupFolder': '备份可写入 {folder}。',

@@ -25,6 +25,8 @@ export const siteTest = {
   'siteTest.noFolder': '目录 {folder} 不存在或不可写，请检查 target.folder',
   'siteTest.folderWritable': '目录 {folder} 可写',
   'siteTest.otherEngine': '站点的数据库是 {found}，而 engine 配置为 {engine}',
+  'siteTest.noEngine':
+    '无法确定站点 {site} 的数据库类型。请在站点的“数据库”中填写 PostgreSQL、MySQL 或 MariaDB，或保存其连接串。',
   'siteTest.connected': '已使用账号 {user} 连接数据库',
   'siteTest.queryRan': '查询执行成功',
   'siteTest.syntaxError': '脚本 {path} 有语法错误：{detail}',

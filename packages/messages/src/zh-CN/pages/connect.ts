@@ -23,6 +23,8 @@ export const connect = {
   'ownerHint': '用于备份和升级。',
   'reader': '只读账号连接串',
   'readerHint': '用于监控、巡检和仪表板，该账号不得有写权限。',
+  'invalidUrl':
+    '连接串格式应为 mysql://用户名:密码@主机:端口/数据库，或以 postgresql:// 开头。请检查最后一个 @ 之后的主机、端口和数据库名。',
   'commands': '执行命令',
   'commandsHint': '演练和升级需要在站点执行命令。',
   'variables': '环境变量',

@@ -1,5 +1,7 @@
 /** Enrols a site's agent, and offers its file. */
+
 import { Anchor, Button, Code, Group, List, Stack, Text } from '@mantine/core';
+import { isDatabaseUrl } from '@perennial/domain/site-data/database-url';
 import type { ConnectTranslate } from '@perennial/messages/connect';
 import { useState } from 'react';
 import { api, postForm } from '../../api/client.ts';
@@ -21,6 +23,11 @@ export const databaseField = (c: ConnectTranslate, role: 'owner' | 'reader', opt
   placeholder: `mysql://${role}:…@10.0.0.5/erp · postgresql://…`,
   optional,
 });
+
+/** Must run before the site is saved, or the site would name a secret that is then refused. */
+export const requireDatabaseUrls = (c: ConnectTranslate, ...urls: unknown[]): void => {
+  if (urls.some((url) => typeof url === 'string' && !isDatabaseUrl(url))) throw new Error(c('invalidUrl'));
+};
 
 /** Returns the content of the agent's file. The database's URLs and the variables are not sent to the server. */
 export const enrolAgent = async (

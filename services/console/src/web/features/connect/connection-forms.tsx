@@ -9,7 +9,7 @@ import { assignments, commaList } from '../../parts/form/codecs.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
 import { freeId, useRegisterContext } from '../register/index.ts';
-import { AgentFile, databaseField, enrolAgent } from './agent.tsx';
+import { AgentFile, databaseField, enrolAgent, requireDatabaseUrls } from './agent.tsx';
 import { type SiteProps, useConnectT, useSiteEditor } from './step.tsx';
 
 const variablesField = (c: ConnectTranslate, name: string): Field => ({
@@ -41,6 +41,7 @@ export const EnrolAgent = ({ site, ...button }: SiteProps & ButtonProps) => {
     },
   ];
   const enrol = async ({ url, ...settings }: Json, _key: string, ifMatch: string): Promise<Json> => {
+    requireDatabaseUrls(c, settings.owner, settings.reader);
     // The key is returned only once, so an invalid URL must be refused before it is made.
     await save({ ...site, url }, ifMatch);
     return enrolAgent(site.id, settings, c('reason'));
@@ -97,6 +98,7 @@ export const ConnectDirectly = ({ site, ...button }: SiteProps & ButtonProps) =>
     _key: string,
     ifMatch: string,
   ): Promise<void> => {
+    requireDatabaseUrls(c, owner, reader);
     const { items } = await api.get('/v1/secrets');
     const secrets = [
       { field: 'connection', name: unusedName(site.id, 'db', items), value: owner },

@@ -119,7 +119,10 @@ export const DrillPage = ({ no }: { no: string }) => {
                 t('drill.files'),
                 result && !manual ? t('drill.filesRestored', { n: result.files ?? 0 }) : undefined,
               ],
-              [t('drill.comparison'), result && !manual ? comparisonText(t, result, drill.steps) : undefined],
+              [
+                t('drill.comparison'),
+                result && !manual ? comparisonText(t, result, drill.unconfirmed) : undefined,
+              ],
               [t('drill.declared'), at(result?.declaredAt ?? manual?.startedAt)],
               [t('drill.recoveredTo'), at((result ?? manual)?.recoveredTo)],
               [

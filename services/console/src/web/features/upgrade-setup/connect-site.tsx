@@ -1,8 +1,10 @@
 /** One form for all that a site needs for upgrades. It ends with the agent's file. */
+
 import { type ButtonProps, Text } from '@mantine/core';
 import type { UpgradeSetup } from '@perennial/client/client';
+import { isDatabaseUrl } from '@perennial/domain/site-data/database-url';
 import { upgradeSetupMessages } from '@perennial/features/upgrade-setup/messages';
-import { isDatabaseUrl, withInstalled } from '@perennial/features/upgrade-setup/rules';
+import { withInstalled } from '@perennial/features/upgrade-setup/rules';
 import { useRef } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMessages } from '../../i18n/hooks.ts';
