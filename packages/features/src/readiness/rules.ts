@@ -25,6 +25,7 @@ export const needs = [
   'site',
   'signer',
   'connection',
+  'engine',
   'target',
   'agent',
   'product',

@@ -6,7 +6,8 @@ import { agentSilentMs } from '@perennial/domain/site-test/rules';
 import { isConnected, mappingAt } from '../../bi/rules/mapping.ts';
 import type { MetricMapping } from '../../bi/rules.ts';
 import { checkSetsOf } from '../../check-set/queries/of-site.ts';
-import { planOf } from '../../drill/rules/plan.ts';
+import { planAt } from '../../drill/queries/plan.ts';
+import { engineOfSite } from '../../product/actions/dialect.ts';
 import type { Product } from '../../product/records.ts';
 import { isUpgradedByHand, productAt } from '../../product/rules/site.ts';
 import type { Store } from '../../store.ts';
@@ -93,11 +94,17 @@ export const siteGaps = async (facts: SharedFacts, site: Site): Promise<Gap[]> =
     // A staging site serves only to rehearse upgrades.
     services: waiting.filter((service) => !site.staging || service === 'upgrade'),
   });
-  const lacksDrill = backup !== undefined && !planOf(backup.settings, site, productAt(products, site)?.file);
+  const drill = backup && (await planAt(store, scope, site, backup.settings));
+  const drillLacks = drill && 'missing' in drill ? drill.missing : undefined;
+  const lacksEngine = isConnected(site) && !(await engineOfSite(store, scope, site));
   return [
-    gap('connection', when(!isConnected(site), ...querying)),
+    gap('connection', [
+      ...when(!isConnected(site), ...querying),
+      ...when(drillLacks === 'noDatabase', 'drill'),
+    ]),
+    gap('engine', [...when(lacksEngine, 'security-review'), ...when(drillLacks === 'noEngine', 'drill')]),
     gap('target', [
-      ...when(!target, 'drill'),
+      ...when(!target || drillLacks === 'noTarget', 'drill'),
       ...when(!target && !isUpgradedByHand(productAt(products, site)?.file), 'upgrade'),
     ]),
     gap('agent', [...when(noChecks, 'monitoring', ...querying), ...when(noScripts, ...scripted)]),
@@ -106,7 +113,7 @@ export const siteGaps = async (facts: SharedFacts, site: Site): Promise<Gap[]> =
     // An agent runs only signed checks, and the built-in ones enter the check set with the plan.
     gap('healthPlan', when(facts.lacksHealthPlan && checkAgent !== undefined, 'health-check')),
     gap('backupPolicy', when(!backup, 'drill')),
-    gap('drillSettings', when(lacksDrill, 'drill')),
+    gap('drillSettings', when(drillLacks === 'noSettings', 'drill')),
     gap('securityPolicy', when(!security, 'security-review')),
     gap('mapping', when(!mappingAt(mappings, site), 'dashboards')),
     gap(state === 'pending' ? 'checksPending' : 'checksUnsigned', unsigned),

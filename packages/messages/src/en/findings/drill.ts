@@ -31,7 +31,7 @@ export const drill = {
   'drillStep.notRemoved': '{folder} could not be removed.',
   'drillStep.attemptLeft': 'An earlier attempt could not be removed.',
   'drillStep.noMatch': 'No backup matches {pattern}.',
-  'drillStep.cutMysql': '{file} is incomplete, or was made with --compact.',
+  'drillStep.cutMysql': '{file} is incomplete, or was made with {option}.',
   'drillStep.cutPostgres': '{file} is incomplete, or was not made by pg_dump.',
   'drillStep.noTables': 'The restored database {name} has no tables.',
   'drillStep.noTime':

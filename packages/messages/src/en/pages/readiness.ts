@@ -28,6 +28,8 @@ export const readiness = {
   'do.signer': 'Add a person',
   'need.connection': 'The database is not connected',
   'do.connection': 'Connect the ERP',
+  'need.engine': 'The database engine is unknown',
+  'do.engine': 'Fill in the site’s Database',
   'need.target': 'Commands cannot be run there yet',
   'do.target': 'Set up the connection',
   'need.agent': 'The site agent is not running',

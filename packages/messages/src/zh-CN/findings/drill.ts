@@ -34,7 +34,7 @@ export const drill = {
   'drillStep.notRemoved': '未能删除 {folder}。',
   'drillStep.attemptLeft': '未能清理上一次尝试留下的副本。',
   'drillStep.noMatch': '没有与 {pattern} 匹配的备份文件。',
-  'drillStep.cutMysql': '{file} 不完整，或导出时使用了 --compact。',
+  'drillStep.cutMysql': '{file} 不完整，或导出时使用了 {option}。',
   'drillStep.cutPostgres': '{file} 不完整，或不是由 pg_dump 导出的。',
   'drillStep.noTables': '恢复出的数据库 {name} 中没有表。',
   'drillStep.noTime': '无法确定备份时间。请设置心跳（heartbeat），或让脚本输出 taken=时间。',

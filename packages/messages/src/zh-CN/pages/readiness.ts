@@ -31,6 +31,8 @@ export const readiness = {
   'do.signer': '添加人员',
   'need.connection': '尚未连接数据库',
   'do.connection': '接入 ERP',
+  'need.engine': '数据库类型未知',
+  'do.engine': '填写站点的“数据库”',
   'need.target': '尚未设置命令的执行方式',
   'do.target': '设置连接',
   'need.agent': '站点代理不在线',

@@ -14,6 +14,8 @@ export const formFor = ({ need, site }: Gap, { customer: forCustomer, contract }
     case 'site':
     case 'staging':
       return { needs: 'register.write', to: '/admin', search: { tab: 'sites', start: 'site', forCustomer } };
+    case 'engine':
+      return { needs: 'register.write', to: '/admin', search: { tab: 'sites' } };
     case 'signer':
       return { needs: 'person.manage', to: '/admin', search: { tab: 'people', forCustomer } };
     case 'connection':
