@@ -17,7 +17,9 @@ const digits = { percent: 1, hours: 1, count: 0, turns: 2, amount: 2, quantity: 
 export const valueText = (t: BiText, unit: After<'unit'>, value: number | null): string => {
   if (value === null) return '–';
   const isSmall = value !== 0 && Math.abs(value) < 10 ** -digits[unit];
-  const precision = isSmall ? { maximumSignificantDigits: 1 } : { maximumFractionDigits: digits[unit] };
+  const precision = isSmall
+    ? { maximumSignificantDigits: 1 }
+    : { maximumFractionDigits: digits[unit], minimumFractionDigits: unit === 'amount' ? digits.amount : 0 };
   return t(`unit.${unit}`, { value: value.toLocaleString('en', { ...precision, roundingMode: 'trunc' }) });
 };
 

@@ -4,7 +4,7 @@ import { biMessages, sumText, valueText } from './messages.ts';
 import { queryBody } from './model.ts';
 import { readMapping } from './rules/mapping.ts';
 import { measuresOf } from './rules/measure.ts';
-import { daysOf } from './rules/period.ts';
+import { daysOf, lastWholeMonths } from './rules/period.ts';
 import { sqlFault, withParameters } from './rules/sql-text.ts';
 import { templates } from './rules/templates.ts';
 import { nextDelivery } from './rules/timetable.ts';
@@ -117,4 +117,18 @@ test('the templates are valid, and show every metric', () => {
 
 test('CSV keeps negative numbers, and makes formulas inert', () => {
   expect(dataCsv([['-1.5', '-1+1', ' =A1', 'a,"b"']])).toBe(`\ufeff-1.5,'-1+1,'=A1,"a,""b"""\r\n`);
+});
+
+test('an amount always has two decimals', () => {
+  expect([1200, 1200.5].map((value) => valueText(biMessages('en'), 'amount', value))).toEqual([
+    '1,200.00',
+    '1,200.50',
+  ]);
+});
+
+test('a trend compares whole months only', () => {
+  const groups = ['2026-10', '2026-11', '2026-12', '2027-01'].map((label) => ({ label }));
+  const compared = (from, to) => lastWholeMonths(groups, { from, to }).map(({ label }) => label);
+  expect(compared('2026-10-01', '2027-01-08')).toEqual(['2026-11', '2026-12']);
+  expect(compared('2026-12-15', '2027-01-31')).toEqual(['2027-01']);
 });

@@ -48,3 +48,12 @@ export const monthsOf = ({ from, to }: Days): (Days & { month: string })[] =>
 
 export const isDeliveryDay = ({ every, day }: { every: string; day: number }, epochDay: number): boolean =>
   every === 'day' || (every === 'week' ? weekdayOf(epochDay) + 1 : Number(dateOf(epochDay).slice(8))) === day;
+
+/** The last two months that the period has in full. Part of a month does not compare with a whole one. */
+export const lastWholeMonths = <G extends { label: string }>(groups: readonly G[], { from, to }: Days): G[] =>
+  groups
+    .filter(({ label }) => {
+      const whole = daysOf(label, to);
+      return whole !== undefined && from <= whole.from && whole.to <= to;
+    })
+    .slice(-2);

@@ -1,5 +1,4 @@
 import { ActionIcon, Center, Group, Skeleton, Stack, Text, Title, Tooltip } from '@mantine/core';
-import type { MetricFigure } from '@perennial/client/client';
 import {
   biMessages,
   biPages,
@@ -10,6 +9,7 @@ import {
   valueText,
 } from '@perennial/features/bi/messages';
 import { type Chart, meetsTarget, metricOf } from '@perennial/features/bi/rules';
+import { lastWholeMonths } from '@perennial/features/bi/rules/period';
 import {
   IconAlertTriangle,
   IconArrowDownRight,
@@ -23,6 +23,7 @@ import { useMessages } from '../../i18n/hooks.ts';
 import classes from './bi.module.css';
 import { icon, useMonth } from './messages.ts';
 import { type ChartProps, maxColumns, Plot } from './plot.tsx';
+import type { DatedFigure } from './queries.ts';
 import { Bars, GroupTable } from './ranking.tsx';
 
 const Target = ({ figure: { metric, value, target } }: Pick<ChartProps, 'figure'>) => {
@@ -38,13 +39,13 @@ const Target = ({ figure: { metric, value, target } }: Pick<ChartProps, 'figure'
   );
 };
 
-/** The last month against the one before. */
-const Trend = ({ figure: { metric, groups } }: Pick<ChartProps, 'figure'>) => {
+/** The last whole month against the one before. */
+const Trend = ({ figure: { metric, groups, from, to } }: { figure: DatedFigure }) => {
   const s = useMessages(biPages);
   const r = useMessages(biMessages);
   const month = useMonth();
   const { unit, better } = metricOf(metric);
-  const [before, last] = groups.slice(-2);
+  const [before, last] = lastWholeMonths(groups, { from, to });
   if (!before || !last || before.value === null || last.value === null) return null;
   const change = last.value - before.value;
   const Icon = change > 0 ? IconArrowUpRight : IconArrowDownRight;
@@ -64,7 +65,7 @@ const Trend = ({ figure: { metric, groups } }: Pick<ChartProps, 'figure'>) => {
   );
 };
 
-const Body = ({ kind, ...props }: ChartProps & Pick<Chart, 'kind'>) => {
+const Body = ({ kind, ...props }: ChartProps & Pick<Chart, 'kind'> & { figure: DatedFigure }) => {
   const r = useMessages(biMessages);
   const { figure } = props;
   const { metric, state, value, groups, cause } = figure;
@@ -109,7 +110,7 @@ const Body = ({ kind, ...props }: ChartProps & Pick<Chart, 'kind'>) => {
 type Props = HTMLAttributes<HTMLElement> & {
   chart: Chart;
   /** Undefined while it loads. */
-  figure: MetricFigure | undefined;
+  figure: DatedFigure | undefined;
   /** Opens the rows of a group, or of the total. */
   onPick: (label?: string) => void;
   /** In edit mode. */

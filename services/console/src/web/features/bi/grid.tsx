@@ -1,6 +1,5 @@
 /** The charts of a dashboard. In edit mode they are moved by dragging, or with their buttons. */
 import { ActionIcon, Group, VisuallyHidden } from '@mantine/core';
-import type { MetricFigure } from '@perennial/client/client';
 import { biMessages, biPages, chartTitle } from '@perennial/features/bi/messages';
 import type { Chart } from '@perennial/features/bi/rules';
 import {
@@ -17,6 +16,7 @@ import classes from './bi.module.css';
 import { ChartCard } from './card.tsx';
 import type { Picked } from './drill.tsx';
 import { icon } from './messages.ts';
+import type { DatedFigure } from './queries.ts';
 
 /** `key` follows a chart when it moves. */
 export type Tile = { key: string; chart: Chart };
@@ -26,7 +26,7 @@ export const tilesOf = (charts: readonly Chart[]): Tile[] =>
 
 type Props = {
   tiles: readonly Tile[];
-  figureOf: (chart: Chart, index: number) => MetricFigure | undefined;
+  figureOf: (chart: Chart, index: number) => DatedFigure | undefined;
   isBusy?: boolean;
   onPick: (pick: Picked) => void;
   edit?: { onChange: (tiles: Tile[]) => void; onOpen: (tile: Tile) => void } | undefined;

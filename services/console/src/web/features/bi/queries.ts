@@ -1,7 +1,14 @@
 import type { MetricFigure } from '@perennial/client/client';
-import { type Chart, dimensions, type Filters, type View } from '@perennial/features/bi/rules';
+import { type Chart, type Days, dimensions, type Filters, type View } from '@perennial/features/bi/rules';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
+
+export type DatedFigure = MetricFigure & Days;
+
+export const figureAt = (
+  { figures, from, to }: Days & { figures: MetricFigure[] },
+  i: number,
+): DatedFigure | undefined => figures[i] && { ...figures[i], from, to };
 
 export const sitesQuery = queryOptions({
   queryKey: ['bi', 'sites'],
@@ -37,7 +44,7 @@ export const useFigures = (view: View, charts: readonly Question[], enabled = tr
         body: { ...view, charts: keys.map((key) => JSON.parse(key)) },
         signal,
       });
-      return { ...results, byKey: Object.fromEntries(keys.map((key, i) => [key, results.figures[i]])) };
+      return { ...results, byKey: Object.fromEntries(keys.map((key, i) => [key, figureAt(results, i)])) };
     },
     placeholderData: (last) => (last?.site === view.site ? last : undefined),
     enabled,
@@ -45,5 +52,5 @@ export const useFigures = (view: View, charts: readonly Question[], enabled = tr
     retry: false,
     refetchOnWindowFocus: false,
   });
-  return { query, figureOf: (chart: Question): MetricFigure | undefined => query.data?.byKey[keyOf(chart)] };
+  return { query, figureOf: (chart: Question): DatedFigure | undefined => query.data?.byKey[keyOf(chart)] };
 };

@@ -18,6 +18,7 @@ import { Rows } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { Drill, type Picked } from './drill.tsx';
 import { ChartGrid, tilesOf } from './grid.tsx';
+import { figureAt } from './queries.ts';
 
 export const Reports = () => {
   const s = useMessages(biPages);
@@ -111,7 +112,7 @@ export const DashboardReportPage = () => {
           .filter(Boolean)
           .join(' · ')}
       </Text>
-      <ChartGrid tiles={tilesOf(charts)} figureOf={(_, i) => results.figures[i]} onPick={setPick} />
+      <ChartGrid tiles={tilesOf(charts)} figureOf={(_, i) => figureAt(results, i)} onPick={setPick} />
       <Drill pick={pick} of={results} onClose={() => setPick(undefined)} />
     </Stack>
   );
