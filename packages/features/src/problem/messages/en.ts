@@ -162,7 +162,7 @@ export const pages = {
   'article.withdrawn': 'Withdrawn',
   'category': 'Category',
   'whys': 'Five whys',
-  'whysHint': 'One answer on each line. Each explains the line before.',
+  'whysHint': 'One answer on each line. Each explains the line before. Or add contributing factors instead.',
   'factors': 'Contributing factors',
   'factor': 'Factor',
   'addFactor': 'Add a factor',

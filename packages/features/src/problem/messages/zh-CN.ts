@@ -160,7 +160,7 @@ export const pages = {
   'article.withdrawn': '已撤回',
   'category': '类别',
   'whys': '五个为什么',
-  'whysHint': '每行一个答案，每个答案解释上一行。',
+  'whysHint': '每行一个答案，每个答案解释上一行。也可改为添加成因。',
   'factors': '成因分类',
   'factor': '成因',
   'addFactor': '添加成因',

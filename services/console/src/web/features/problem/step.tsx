@@ -9,7 +9,7 @@ import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import { type Codec, type Field, type FieldOf, linesOf } from '../../parts/form/fields.ts';
+import { type Codec, type Field, type FieldOf, linesOf, rowsOf } from '../../parts/form/fields.ts';
 import { ticketNumbers } from './parts.tsx';
 
 type Name = keyof typeof stepNeeds;
@@ -89,7 +89,14 @@ const useForms = ({ title, owner, workaround, statement, cause, incidents }: Pro
     'cause': {
       from: cause,
       fields: [
-        { kind: 'text', name: 'whys', label: s('whys'), hint: s('whysHint'), codec: lines, optional: true },
+        {
+          kind: 'text',
+          name: 'whys',
+          label: s('whys'),
+          hint: s('whysHint'),
+          codec: lines,
+          optional: ({ factors = '' }) => rowsOf(factors).length > 0,
+        },
         {
           kind: 'rows',
           name: 'factors',
