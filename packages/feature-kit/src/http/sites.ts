@@ -29,12 +29,15 @@ export const sitesOf = async (
   );
 };
 
-/** A policy is JSON or YAML. Its reason is a member, or the `X-Reason` header. */
+/** A policy is JSON or YAML. Its reason is a member, or the `X-Reason` header. A blank member is none. */
 export const readPolicy = async <T extends { reason?: string | undefined }>(
   c: Context,
   schema: z.ZodType<T>,
 ): Promise<T> => {
-  const policy = parseFileAs(schema, await readFileBody(c));
+  const file = await readFileBody(c);
+  const members: Record<string, unknown> = Object(file.value);
+  if (typeof members.reason === 'string' && members.reason.trim() === '') delete members.reason;
+  const policy = parseFileAs(schema, file);
   return { ...policy, reason: policy.reason ?? readReason(c) };
 };
 

@@ -1,4 +1,4 @@
-import { notFound } from '@perennial/domain/errors';
+import { invalidField, notFound } from '@perennial/domain/errors';
 import { closed } from '@perennial/domain/input/closed';
 import { text } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
@@ -14,9 +14,11 @@ import type { Routes } from '../api-deps.ts';
 import { assess } from './actions/assess.ts';
 import { importAdvisories } from './actions/import.ts';
 import { sendAdvisory } from './actions/send.ts';
+import { trackPatches } from './actions/track.ts';
 import { closures } from './records.ts';
-import { isNamed, type Vulnerability } from './rules/exposure.ts';
+import { formOf, isNamed, isOwn, type Vulnerability } from './rules/exposure.ts';
 import { unknownCauses, verdicts } from './rules/match.ts';
+import { noticeDue, notices } from './rules/notice.ts';
 import { type OsvAdvisory, osvAdvisory, osvList } from './rules/osv.ts';
 import { severities } from './rules/severity.ts';
 
@@ -36,6 +38,11 @@ const summarySchema = model('AdvisorySummary', {
 
 const advisorySchema = model('Advisory', {
   ...summarySchema.shape,
+  own: z.boolean().describe('Whether it is about the vendor’s own product, and can be withdrawn'),
+  range: z
+    .object({ product: z.string(), introduced: z.string().optional(), fixed: z.string().optional() })
+    .optional()
+    .describe('Set if it is one range of the vendor’s own product'),
   sites: z.array(
     z.object({
       site: z.string(),
@@ -55,6 +62,8 @@ const advisorySchema = model('Advisory', {
       closedAt: instant.optional(),
       closure: z.enum(closures).optional(),
       ticket: z.string().optional(),
+      warned: z.boolean().describe('Whether its customer has been mailed a warning'),
+      notice: z.enum(notices).optional().describe('What its customer has not been mailed yet'),
     }),
   ),
 });
@@ -71,6 +80,7 @@ const sentSchema = model('AdvisorySent', {
     .describe('Names of the customers that have no owner with an email address'),
 });
 const listQuery = z.strictObject({ site: registerId.optional() });
+const noteBody = closed({ note: text(2_000).optional() });
 const wrapped = z.object({ vulns: osvList });
 
 const readAdvisories = async (c: Context): Promise<OsvAdvisory[]> => {
@@ -91,9 +101,12 @@ export const routes: Routes = (app, deps) => {
           const status = statuses.get(site.id);
           const exposure = status?.exposures.findLast(({ advisory }) => isNamed(vulnerability, advisory));
           const isOpen = exposure !== undefined && exposure.closedAt === undefined;
+          const found = { ...exposure, ...verdictAt(site, vulnerability) };
           return {
-            ...exposure,
-            ...verdictAt(site, vulnerability),
+            ...found,
+            warned: vulnerability.warned?.some((one) => one.site === site.id) ?? false,
+            notice: noticeDue(vulnerability, site.id, found),
+            customer: site.customer,
             site: site.id,
             siteName: site.name,
             isOpen,
@@ -106,6 +119,8 @@ export const routes: Routes = (app, deps) => {
       const dueAt = deadlines.length === 0 ? undefined : Math.min(...deadlines);
       return {
         ...vulnerability,
+        own: isOwn(vulnerability),
+        range: formOf(vulnerability),
         sites,
         affectedSites: count('affected'),
         unknownSites: count('unknown'),
@@ -117,6 +132,11 @@ export const routes: Routes = (app, deps) => {
     return scope.customer === undefined
       ? views
       : views.filter(({ sites }) => sites.some(({ verdict, since }) => verdict === 'affected' || since));
+  };
+  const find = async (scope: Scope, id: string) => {
+    const found = (await load(scope)).find((one) => isNamed(one, id));
+    if (!found) throw notFound(msg('record.notFound', { id }));
+    return found;
   };
 
   route(app, {
@@ -149,12 +169,7 @@ export const routes: Routes = (app, deps) => {
     summary: 'Get an advisory by its id or an alias, with the verdict for each site',
     tag,
     response: advisorySchema,
-    handle: async (c, { respond }) => {
-      const id = c.req.param('id');
-      const found = (await load(c.var.scope)).find((one) => isNamed(one, id));
-      if (!found) throw notFound(msg('record.notFound', { id }));
-      return respond(found);
-    },
+    handle: async (c, { respond }) => respond(await find(c.var.scope, c.req.param('id'))),
   });
 
   route(app, {
@@ -176,16 +191,42 @@ export const routes: Routes = (app, deps) => {
     path: '/v1/advisories/:id/send',
     permission: 'site-security.write',
     summary: 'Mail an advisory to the owners of the customers that it affects',
-    description: 'Each owner learns of their own sites only, and gets one mail until the advisory changes.',
+    description:
+      'Each owner learns of their own sites only, and only what is new: a warning, another fixed version, or that a warning no longer holds.',
     tag,
-    body: closed({ note: text(2_000).optional() }),
+    body: noteBody,
     response: sentSchema,
     handle: async (c, { readBody, respond }) => {
-      const [{ scope }, id] = [c.var, c.req.param('id')];
-      const assessment = await assess(store, scope);
-      const found = assessment.vulnerabilities.find((one) => isNamed(one, id));
-      if (!found) throw notFound(msg('record.notFound', { id }));
-      return respond(await sendAdvisory(deps, scope, assessment, found, (await readBody()).note));
+      const found = await find(c.var.scope, c.req.param('id'));
+      return respond(await sendAdvisory(deps, c.var.scope, found, (await readBody()).note));
+    },
+  });
+
+  route(app, {
+    method: 'post',
+    path: '/v1/advisories/:id/withdraw',
+    permission: 'site-security.write',
+    summary: 'Withdraw an advisory for the vendor’s own product',
+    description: 'Closes its deadlines, and mails the owners who were warned.',
+    tag,
+    body: noteBody,
+    response: sentSchema,
+    handle: async (c, { readBody, respond }) => {
+      const [{ scope }, now] = [c.var, deps.now()];
+      const { id, aliases, own } = await find(scope, c.req.param('id'));
+      const { note } = await readBody();
+      if (!own) throw invalidField('', 'notOwn', msg('advisory.notOwn', { id }));
+      for (const name of [id, ...aliases])
+        await store.advisories.update(scope, name, (old) =>
+          old.withdrawnAt === undefined
+            ? {
+                record: { ...old, withdrawnAt: now, modifiedAt: Math.max(now, old.modifiedAt + 1) },
+                action: 'withdrawn',
+              }
+            : undefined,
+        );
+      await trackPatches(deps, scope.tenant);
+      return respond(await sendAdvisory(deps, scope, await find(scope, id), note));
     },
   });
 };

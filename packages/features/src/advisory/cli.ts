@@ -71,13 +71,16 @@ export const commands: AddCommands = (program, cli) => {
     .action((query) =>
       cli.printPage(intake.get('/v1/advisories', { query }), (items) => table(items.map(advisoryRow))),
     );
-  advisory
-    .command('send')
-    .argument('<id>')
-    .option('--note <text>')
-    .action((id, body) =>
-      cli.print(intake.post('/v1/advisories/{id}/send', { id, body }), (result) => sentText(text(), result)),
-    );
+  for (const name of ['send', 'withdraw'] as const)
+    advisory
+      .command(name)
+      .argument('<id>')
+      .option('--note <text>')
+      .action((id, body) =>
+        cli.print(intake.post(`/v1/advisories/{id}/${name}`, { id, body }), (result) =>
+          sentText(text(), result),
+        ),
+      );
   advisory
     .command('show')
     .argument('<id>')

@@ -3,7 +3,10 @@ import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import type { OsvAdvisory } from './rules/osv.ts';
 
-export type Advisory = StoredRecord & OsvAdvisory;
+/** By site whose customer has been warned: the fixed versions that the mail named. */
+export type Warned = { site: string; fixes: string }[];
+
+export type Advisory = StoredRecord & OsvAdvisory & { warned?: Warned };
 
 export const closures = ['upgraded', 'withdrawn', 'revised'] as const;
 
@@ -14,6 +17,8 @@ export type Exposure = {
   dueAt: number;
   /** What was installed when the site was last found affected. */
   releases: string[];
+  /** Of the vendor's own advisory, when `dueAt` was set. */
+  severity?: OsvAdvisory['severity'];
   closedAt?: number;
   closure?: (typeof closures)[number];
 };

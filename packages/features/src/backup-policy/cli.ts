@@ -7,6 +7,7 @@ import { withReason } from '@perennial/cli-kit/options/reason';
 import { formatTime, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import { recoveryTexts } from '../protection/messages.ts';
+import { reportLine } from './rules/report-line.ts';
 
 const text = () => recoveryTexts(locale());
 const siteRow = ({
@@ -27,6 +28,8 @@ const siteRow = ({
   ticket,
 });
 
+const reportHelp = (url: string): string => paragraphs(text()('backups.lineHow'), reportLine(url));
+
 const backupSheet = (site: Got<'/v1/sites/{id}/backups'>): string =>
   paragraphs(
     facts({ ...siteRow(site), rpo: site.policy?.rpo, rto: site.policy?.rto, error: site.error }),
@@ -38,6 +41,7 @@ const backupSheet = (site: Got<'/v1/sites/{id}/backups'>): string =>
         details: detail,
       })),
     ),
+    site.reportUrl && reportHelp(site.reportUrl),
   );
 
 export const commands: AddCommands = (program, cli) => {
@@ -61,6 +65,11 @@ export const commands: AddCommands = (program, cli) => {
         backupSheet,
       );
     });
+  command('new-url').action((id) =>
+    cli.print(intake.post('/v1/sites/{id}/backup-policy/token', { id }), ({ reportUrl }) =>
+      reportHelp(reportUrl),
+    ),
+  );
   command('report')
     .argument('<file>')
     .option('--exit-code <n>', '', Number)

@@ -34,6 +34,8 @@ export type BackupPolicy = StoredRecord & {
   customer: string;
   settings: PolicySettings;
   evidence?: BackupEvidence;
+  /** Of the secret in the URL to which the backup job reports. */
+  tokenHash?: string;
   /** Set while backups are late or failing. */
   ticket?: string | undefined;
   /** How many such tickets have ended. */

@@ -4,36 +4,52 @@ import { msg } from '@perennial/messages/message';
 import { defineMessages } from '@perennial/messages/translate';
 import { isAddressed, notify } from '@perennial/store/delivery/notify';
 import { ownersOf } from '@perennial/store/delivery/recipients';
+import type { Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 import { securityTexts } from '../../protection/messages.ts';
 import { byEmail } from '../../report/link/url.ts';
 import { mail as en } from '../messages/en.ts';
 import { mail as zhCN } from '../messages/zh-CN.ts';
 import type { Vulnerability } from '../rules/exposure.ts';
-import type { Assessment } from './assess.ts';
+import { fixesOf, type notices } from '../rules/notice.ts';
+import type { SiteVerdict } from './assess.ts';
 
 const texts = defineMessages(en, zhCN);
 
+type SiteNotice = SiteVerdict &
+  Record<'site' | 'siteName' | 'customer', string> & { notice: (typeof notices)[number] | undefined };
+
 /**
- * Mails each affected customer's owners about their own sites, once for each version of the advisory. Returns the names of
- * the customers. @throws DomainError `request.invalid` if it affects no site.
+ * Mails each customer's owners what they have not heard yet about their own sites. Returns the names of the customers.
+ * @throws DomainError `request.invalid` if it has never concerned anybody.
  */
 export const sendAdvisory = async (
   { store, now }: Pick<UseCaseDeps, 'store' | 'now'>,
   scope: Scope,
-  { sites, verdictAt }: Assessment,
-  vulnerability: Vulnerability,
+  {
+    id,
+    modifiedAt,
+    severity,
+    summary,
+    withdrawn,
+    warned: before,
+    sites,
+  }: Vulnerability & { sites: SiteNotice[] },
   note: string | undefined,
 ): Promise<Record<'sent' | 'unreachable', string[]>> => {
   const { tenant } = scope;
-  const { id, modifiedAt, severity, summary } = vulnerability;
-  const affected = sites.filter((site) => verdictAt(site, vulnerability).verdict === 'affected');
-  if (affected.length === 0) throw invalidField('', 'unaffected', msg('advisory.affectsNobody', { id }));
+  const due = sites.filter(({ notice }) => notice);
+  if (due.length === 0 && !before && !withdrawn)
+    throw invalidField('', 'unaffected', msg('advisory.affectsNobody', { id }));
   const vendor = (await store.identity.vendors.get(tenant))?.name ?? '';
+  const round = before ? `/${(await store.advisories.get(scope, id))?.rev}` : '';
   const outcome: Record<'sent' | 'unreachable', string[]> = { sent: [], unreachable: [] };
-  for (const [customer, own] of Map.groupBy(affected, (site) => site.customer)) {
-    const deliveries = notify({
-      id: `advisory/${tenant}/${id}/${modifiedAt}/${customer}`,
+  const deliveries: Delivery[] = [];
+  const reached: SiteNotice[] = [];
+  for (const [customer, own] of Map.groupBy(due, (site) => site.customer)) {
+    const { warning = [], retraction = [] } = Object.groupBy(own, ({ notice = 'warning' }) => notice);
+    const mails = notify({
+      id: `advisory/${tenant}/${id}/${modifiedAt}/${customer}${round}`,
       tenant,
       customer,
       about: id,
@@ -43,27 +59,44 @@ export const sendAdvisory = async (
       to: (await ownersOf(store, scope, customer)).map(byEmail),
       text: ({ locale }) => {
         const t = texts(locale);
-        const lines = own.flatMap((site) =>
-          verdictAt(site, vulnerability)
-            .matches.filter(({ verdict }) => verdict === 'affected')
-            .map(({ component = '', version = '', fixedIn }) =>
-              t(fixedIn ? 'fixable' : 'unfixed', {
-                site: site.name,
-                component,
-                version,
-                fixedIn: fixedIn ?? '',
-              }),
+        const affected = warning.flatMap(({ siteName: site, matches }) =>
+          matches
+            .filter(({ verdict }) => verdict === 'affected')
+            .map(({ component = '', version = '', fixedIn = '' }) =>
+              t(fixedIn ? 'fixable' : 'unfixed', { site, component, version, fixedIn }),
             ),
         );
+        const cleared = retraction.map(({ siteName }) => `- ${siteName}`);
+        const list = (heading: string, lines: string[]) => lines.length > 0 && [heading, ...lines].join('\n');
         return {
-          subject: t('subject', { id, severity: securityTexts(locale)(`severity.${severity}`) }),
-          text: [summary, [t('sites'), ...lines].join('\n'), note, vendor].filter(Boolean).join('\n\n'),
+          subject:
+            warning.length > 0
+              ? t('subject', { id, severity: securityTexts(locale)(`severity.${severity}`) })
+              : t(withdrawn ? 'subjectWithdrawn' : 'subjectCorrected', { id }),
+          text: [summary, list(t('sites'), affected), list(t('cleared'), cleared), note, vendor]
+            .filter(Boolean)
+            .join('\n\n'),
         };
       },
     });
-    await store.deliveries.queue(deliveries);
+    deliveries.push(...mails);
+    const isReached = mails.some(isAddressed);
+    if (isReached) reached.push(...own);
     const { name = customer } = (await store.registers.get(scope, 'customers', customer)) ?? {};
-    outcome[deliveries.some(isAddressed) ? 'sent' : 'unreachable'].push(name);
+    outcome[isReached ? 'sent' : 'unreachable'].push(name);
   }
+  const warned = [
+    ...(before ?? []).filter(({ site }) => !reached.some((one) => one.site === site)),
+    ...reached.flatMap(({ site, notice, matches }) =>
+      notice === 'warning' ? { site, fixes: fixesOf(matches) } : [],
+    ),
+  ];
+  if (deliveries.length > 0)
+    await store.advisories.update(scope, id, (old) =>
+      // Otherwise a concurrent request has sent the same mails.
+      JSON.stringify(old.warned) === JSON.stringify(before)
+        ? { record: { ...old, warned }, action: 'sent', deliveries }
+        : undefined,
+    );
   return outcome;
 };

@@ -5,9 +5,15 @@ import type { Site } from '@perennial/domain/register/schema';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { dateAt } from '@perennial/domain/time/dates';
 import type { UseCaseDeps } from '../../deps.ts';
-import { attempt, bilingual, findingTexts, systemScope } from '../../protection/actions/ticket.ts';
-import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
-import { openFinding } from '../../ticket/actions/finding.ts';
+import {
+  attempt,
+  bilingual,
+  findingTexts,
+  protectionTexts,
+  systemScope,
+} from '../../protection/actions/ticket.ts';
+import { endSystemTicket, giveSystemCommand } from '../../ticket/actions/end-system-ticket.ts';
+import { localeOfSite, openFinding } from '../../ticket/actions/finding.ts';
 import type { PatchStatus } from '../records.ts';
 import { isNamed, nextExposures, type Vulnerability } from '../rules/exposure.ts';
 import { type Assessment, assess, releasesAt } from './assess.ts';
@@ -35,6 +41,17 @@ const trackTicket = async (
     });
     await save('cleared', { ticket: undefined, reported: [], episodes: episodes + 1 });
   }
+  const gone = reported.filter((advisory) => !open.some((one) => one.advisory === advisory));
+  if (open.length > 0 && gone.length > 0 && ticket !== undefined) {
+    const found = await deps.store.tickets.get(scope, ticket);
+    const t = protectionTexts(await localeOfSite(deps, scope, id));
+    if (found?.archived === false)
+      await giveSystemCommand(deps, scope, found.record, `${fingerprint}/gone/${status.rev}`, 'updates', {
+        text: t('patch.gone', { site: site.name, advisories: gone.join(', ') }),
+        visibility: 'public',
+      });
+    await save('reported', { reported: reported.filter((one) => !gone.includes(one)) });
+  }
   const fresh = open.filter(({ advisory }) => !reported.includes(advisory));
   if (fresh.length === 0) return;
   const found = fresh.map(({ advisory, dueAt }) => ({
@@ -47,7 +64,7 @@ const trackTicket = async (
   );
   await save('reported', {
     ticket: await openFinding(deps, scope, {
-      key: `${fingerprint}/${textHash(lines.join()).slice(0, 16)}`,
+      key: `${fingerprint}/${textHash([...lines, ...fresh.map(({ since }) => since)].join()).slice(0, 16)}`,
       fingerprint,
       site: id,
       run: 'advisories',
@@ -87,9 +104,11 @@ const trackSite = async (
   const patchDays = (await securityPolicies.get(scope, id))?.settings.patchDays;
   const status = await patchStatuses.update(scope, id, (old) => {
     const exposures = nextExposures(old.exposures, { releases: releasesAt(site), patchDays, verdicts }, now);
-    return canonicalText(exposures) === canonicalText(old.exposures)
-      ? undefined
-      : { record: { ...old, exposures }, action: 'changed' };
+    if (canonicalText(exposures) === canonicalText(old.exposures)) return undefined;
+    // A deadline that has moved is reported again.
+    const moved = old.exposures.filter(({ dueAt }, i) => dueAt !== exposures[i]?.dueAt);
+    const reported = old.reported.filter((one) => !moved.some(({ advisory }) => advisory === one));
+    return { record: { ...old, exposures, reported }, action: 'changed' };
   });
   if (status) await trackTicket(deps, assessment.vulnerabilities, site, status);
 };

@@ -9,4 +9,4 @@ export const sentText = (
     unreachable.length > 0 && t('advisory.unreachable', { names: unreachable.join(', ') }),
   ]
     .filter(Boolean)
-    .join('\n');
+    .join('\n') || t('advisory.nobodyLeft');

@@ -1,4 +1,4 @@
-import { isoIn } from '@perennial/domain/calendar/iso';
+import { timeText } from '@perennial/messages/format/time';
 import type { UseCaseDeps } from '../../deps.ts';
 import { attempt, bilingual, findingTexts, systemScope } from '../../protection/actions/ticket.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
@@ -30,7 +30,6 @@ const track = async (deps: UseCaseDeps, policy: BackupPolicy): Promise<void> => 
     await save('recovered', { ticket: undefined, episodes: episodes + 1 });
     return;
   }
-  const last = evidence?.lastGoodAt === undefined ? '–' : isoIn(site.timeZone)(evidence.lastGoodAt);
   const detail = state === 'failed' ? (evidence?.error ?? evidence?.backups[0]?.detail ?? '') : '';
   const opened = await openFinding(deps, scope, {
     key,
@@ -39,11 +38,12 @@ const track = async (deps: UseCaseDeps, policy: BackupPolicy): Promise<void> => 
     level: 'P2',
     texts: findingTexts(
       (t) => t('backup.title', { site: site.name }),
-      (t) =>
+      (t, locale) =>
         t('backup.text', {
           site: site.name,
           state,
-          last,
+          last:
+            evidence?.lastGoodAt === undefined ? '–' : timeText(evidence.lastGoodAt, site.timeZone, locale),
           detail,
           repositories: staleRepositories.join(', '),
         }),

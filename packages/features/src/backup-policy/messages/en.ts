@@ -10,6 +10,7 @@ export const errors = {
   'recovery.duplicateId': 'Two checks have the same id.',
   'recovery.severalStanzas': 'The report has several stanzas ({names}). Set stanza in the backup policy.',
   'recovery.future': 'The time is in the future. Check the clock and the time zone.',
+  'recovery.badToken': 'This backup report URL is not valid. Create a new one on the site’s backups page.',
   'recovery.noPolicy': 'Site {site} has no backup policy. Set one with `perennial backup-policy set`.',
 } as const;
 
@@ -22,6 +23,7 @@ export const help = {
   'backup-policy set': "set a site's policy",
   'backup-policy set <file>': 'policy as YAML or JSON',
   'backup-policy set --reason': 'why the policy changes',
+  'backup-policy new-url': 'replace the secret URL of the backup job, and print the line that calls it',
   'backup-policy report': "send evidence of a site's backups",
   'backup-policy report --exit-code': 'exit code of the backup job; pgBackRest lists no failed backups',
   'backup-policy report <file>': 'output of `pgbackrest info --output=json`, or a plain report',

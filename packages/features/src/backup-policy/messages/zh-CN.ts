@@ -12,6 +12,7 @@ export const errors = {
   'recovery.duplicateId': '检查项的 id 不能重复。',
   'recovery.severalStanzas': '报告包含多个 stanza（{names}），请在备份策略中指定 stanza。',
   'recovery.future': '该时间晚于当前时间，请检查时钟和时区。',
+  'recovery.badToken': '备份上报地址无效，请在站点的备份页面重新生成。',
   'recovery.noPolicy': '站点 {site} 尚无备份策略，请先用 `perennial backup-policy set` 设置。',
 } satisfies Translation<typeof en.errors>;
 
@@ -24,6 +25,7 @@ export const help = {
   'backup-policy set': '设置站点的备份策略',
   'backup-policy set <file>': 'YAML 或 JSON 格式的策略文件',
   'backup-policy set --reason': '变更原因',
+  'backup-policy new-url': '重新生成备份任务的上报地址，并输出上报命令',
   'backup-policy report': '上报站点的备份结果',
   'backup-policy report --exit-code': '备份任务的退出码（pgBackRest 不会列出失败的备份）',
   'backup-policy report <file>': '`pgbackrest info --output=json` 的输出，或简单报告',

@@ -25,12 +25,16 @@ const withLines = (text: string, lines: readonly string[]): string =>
   shorten([text, '', ...lines].join('\n').trim(), 7_000);
 
 export const findingTexts =
-  (title: Text, text: Text, lines: (locale: Locale) => readonly string[] = () => []): Finding['texts'] =>
+  (
+    title: Text,
+    text: (t: Translate<typeof en>, locale: Locale) => string,
+    lines: (locale: Locale) => readonly string[] = () => [],
+  ): Finding['texts'] =>
   (locale) => {
     const t = protectionTexts(locale);
     return {
       title: title(t),
-      description: withLines(text(t), lines(locale)),
+      description: withLines(text(t, locale), lines(locale)),
       levelReason: t('level.reason'),
     };
   };

@@ -70,6 +70,7 @@ export const tenancyRows = [
   row('GET /v1/sites/:id/backups', 404, 404),
   row('POST /v1/sites/:id/backups', 404, 404, { status: 'ok', finishedAt: '2026-01-01T00:00:00Z' }),
   row('PUT /v1/sites/:id/backup-policy', 403, 404, targets),
+  row('POST /v1/sites/:id/backup-policy/token', 403, 404),
   row('GET /v1/drills', 200, 200),
   row('GET /v1/drills/:no', 404, 404),
   row('POST /v1/drills/:no/cancel', 403, 404, { reason: 'for us' }),
@@ -86,6 +87,7 @@ export const tenancyRows = [
   row('GET /v1/advisories/:id', 403, 404),
   row('POST /v1/advisories', 403, 200, []),
   row('POST /v1/advisories/:id/send', 403, 404, {}),
+  row('POST /v1/advisories/:id/withdraw', 403, 404, {}),
 ];
 
 let turns = 0;
@@ -121,5 +123,10 @@ export const reasons = {
   'POST /v1/sites/:id/security-incidents': makes,
   'POST /v1/security-reviews/:no/decisions': { none: 'the decisions take effect by a signature' },
   'POST /v1/advisories/:id/send': { none: 'it only sends mail' },
+  'POST /v1/advisories/:id/withdraw': {
+    none: 'it is the vendor’s own advisory, and its readers get the note',
+  },
+  'POST /v1/sites/:id/backup-policy/token': { none: 'it only replaces a secret' },
+  'POST /hooks/backup/:tenant/:site/:token': { none: 'it only adds evidence' },
   'POST /v1/advisories': { none: 'it stores what the advisory’s publisher says' },
 };

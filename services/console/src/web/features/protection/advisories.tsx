@@ -11,7 +11,7 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { SendAdvisory, WriteAdvisory } from './advisory-actions.tsx';
+import { MailAdvisory, WriteAdvisory } from './advisory-actions.tsx';
 import {
   Deadline,
   Heading,
@@ -61,7 +61,13 @@ const AdvisoryPage = ({ id }: { id: string }) => {
         {s('advisory.all')}
       </BackLink>
       <Heading title={data.id} status={<Severity {...data} />}>
-        {can('site-security.write') ? <SendAdvisory {...data} /> : null}
+        {can('site-security.write') ? (
+          <>
+            {data.range && !data.withdrawn ? <WriteAdvisory old={data} /> : null}
+            {data.own ? <MailAdvisory {...data} step="withdraw" /> : null}
+            <MailAdvisory {...data} step="send" />
+          </>
+        ) : null}
       </Heading>
       <Stack maw={720}>
         <Facts
@@ -93,6 +99,11 @@ const AdvisoryPage = ({ id }: { id: string }) => {
           [
             s('advisory.due'),
             ({ closure, dueAt }) => (closure ? s(`closure.${closure}`) : <Deadline at={dueAt} />),
+          ],
+          [
+            s('advisory.customer'),
+            ({ notice, warned }) =>
+              notice ? s(`advisory.notice.${notice}`) : warned && s('advisory.warned'),
           ],
           [t('ticket'), ({ ticket }) => <TicketLink no={ticket} />],
         ]}

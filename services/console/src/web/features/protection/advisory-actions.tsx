@@ -1,4 +1,4 @@
-/** Writing an advisory for the vendor's own product, and sending one to the customers that it affects. */
+/** Writing, editing and withdrawing an advisory for the vendor's own product, and sending one to customers. */
 
 import { Text } from '@mantine/core';
 import type { Result } from '@perennial/client/client';
@@ -15,13 +15,16 @@ import { useSecurityT } from './parts.tsx';
 
 const severities = ['critical', 'high', 'medium', 'low'] as const;
 
-export const WriteAdvisory = () => {
+type Advisory = Result<'get', '/v1/advisories/{id}'>;
+
+export const WriteAdvisory = ({ old }: { old?: Advisory }) => {
   const s = useSecurityT();
   const navigate = useNavigate();
   // Kept while the page is open, so that a repeated request writes the same advisory.
-  const [id] = useState(
+  const [newId] = useState(
     () => `SA-${new Date().toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-')}`,
   );
+  const id = old?.id ?? newId;
   const { data: products = [] } = useQuery({
     ...fleetQuery,
     select: (sites) => [...new Set(sites.map(({ product }) => product))],
@@ -32,7 +35,10 @@ export const WriteAdvisory = () => {
       kind: 'pick',
       name: 'product',
       label: s('advisory.product'),
-      choices: products.map((value) => ({ value, label: value })),
+      choices: [...new Set(products.concat(old?.range?.product ?? []))].map((value) => ({
+        value,
+        label: value,
+      })),
       initially: products[0],
       half: true,
     },
@@ -52,7 +58,8 @@ export const WriteAdvisory = () => {
     const affected = [{ package: { ecosystem: 'vendor', name: product }, ranges }];
     const body = {
       id,
-      modified: new Date().toISOString(),
+      // An older version would be ignored, and this clock may be behind.
+      modified: new Date(Math.max(Date.now(), old ? Date.parse(old.modifiedAt) + 1_000 : 0)).toISOString(),
       summary,
       database_specific: { severity },
       affected,
@@ -62,26 +69,34 @@ export const WriteAdvisory = () => {
   };
   return (
     <DialogButton
-      label={s('advisory.write')}
-      variant="filled"
-      form={bind(fields, undefined)}
+      label={s(old ? 'advisory.edit' : 'advisory.write')}
+      variant={old ? 'default' : 'filled'}
+      draftName={old?.id}
+      form={bind(fields, old && { ...old.range, severity: old.severity, summary: old.summary })}
       send={send}
       changes={['protection']}
     />
   );
 };
 
-export const SendAdvisory = ({ id, sites }: Result<'get', '/v1/advisories/{id}'>) => {
+/** The button is hidden and not removed when nothing is left to do, so that its dialog can still show the result. */
+export const MailAdvisory = ({ id, sites, withdrawn, step }: Advisory & { step: 'send' | 'withdraw' }) => {
   const s = useSecurityT();
-  const names = sites.flatMap(({ verdict, siteName }) => (verdict === 'affected' ? siteName : []));
-  if (names.length === 0) return null;
+  const names = sites.flatMap(({ notice, siteName }) => (notice ? siteName : []));
+  const isSend = step === 'send';
+  const label = s(isSend ? 'advisory.note' : 'advisory.withdrawNote');
   return (
     <DialogButton
-      label={s('advisory.send')}
-      variant="filled"
-      intro={<Text size="sm">{s('advisory.sendHint', { names: names.join(', ') })}</Text>}
-      form={bind([{ kind: 'text', name: 'note', label: s('advisory.note'), optional: true }], undefined)}
-      send={(body) => postForm('/v1/advisories/{id}/send', { params: { id }, body })}
+      label={s(`advisory.${step}`)}
+      variant={isSend ? 'filled' : 'default'}
+      display={(isSend ? names.length === 0 : withdrawn) ? 'none' : undefined}
+      intro={
+        <Text size="sm">
+          {isSend ? s('advisory.sendHint', { names: names.join(', ') }) : s('advisory.withdrawHint')}
+        </Text>
+      }
+      form={bind([{ kind: 'text', name: 'note', label, optional: true }], undefined)}
+      send={(body) => postForm(`/v1/advisories/{id}/${step}`, { params: { id }, body })}
       answer={(result) => (
         <Text size="sm" style={{ whiteSpace: 'pre-line' }}>
           {sentText(s, result)}

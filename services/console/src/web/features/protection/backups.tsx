@@ -25,7 +25,7 @@ import {
   useRecoveryT,
   useSiteBackups,
 } from './parts.tsx';
-import { RecordBackup } from './record-backup.tsx';
+import { NewReportLine, RecordBackup, ReportLine } from './record-backup.tsx';
 
 const States = ({
   state,
@@ -83,9 +83,11 @@ const SiteBackups = ({ id }: { id: string }) => {
                 body: yamlFile(editYaml(document, {}, { reason })),
               })
             }
+            answer={({ reportUrl }) => reportUrl && <ReportLine url={reportUrl} />}
             changes={[]}
           />
         ) : null}
+        {policy && can('recovery.write') ? <NewReportLine id={id} /> : null}
       </Heading>
       {policy?.drill ? <CheckSetStatus site={id} /> : null}
       {data.error ? <Preformatted>{data.error}</Preformatted> : null}

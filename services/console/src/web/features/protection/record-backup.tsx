@@ -1,11 +1,34 @@
-import { TextInput } from '@mantine/core';
-import { postForm } from '../../api/client.ts';
+import { Stack, Text } from '@mantine/core';
+import { reportLine } from '@perennial/features/backup-policy/rules/report-line';
+import { api, postForm } from '../../api/client.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
+import { Secret } from '../../parts/secret.tsx';
 import { useRecoveryT } from './parts.tsx';
 
-/** Records one backup by hand, and shows the address to which a backup job reports. */
+export const ReportLine = ({ url }: { url: string }) => (
+  <Stack gap="xs">
+    <Text size="sm">{useRecoveryT()('backups.lineHow')}</Text>
+    <Secret secret={reportLine(url)} />
+  </Stack>
+);
+
+export const NewReportLine = ({ id }: { id: string }) => {
+  const t = useRecoveryT();
+  return (
+    <DialogButton
+      label={t('backups.line')}
+      intro={<Text size="sm">{t('backups.lineIntro')}</Text>}
+      form={{ fields: [], bodyOf: () => ({}) }}
+      send={() => api.post('/v1/sites/{id}/backup-policy/token', { params: { id } })}
+      answer={({ reportUrl }) => <ReportLine url={reportUrl} />}
+      changes={['protection']}
+    />
+  );
+};
+
+/** Records one backup by hand. */
 export const RecordBackup = ({ id }: { id: string }) => {
   const t = useRecoveryT();
   const fields: Field[] = [
@@ -23,14 +46,6 @@ export const RecordBackup = ({ id }: { id: string }) => {
     },
     { kind: 'line', name: 'id', label: t('field.name'), optional: true },
     { kind: 'flag', name: 'encrypted', label: t('backups.encrypted') },
-    {
-      kind: 'slot',
-      name: 'url',
-      label: '',
-      render: () => (
-        <TextInput readOnly label={t('backups.url')} value={`${location.origin}/v1/sites/${id}/backups`} />
-      ),
-    },
   ];
   return (
     <DialogButton
