@@ -31,7 +31,7 @@ const commands = `
   reopen repeat replay request reset respond restored resume retry return retype reverse review revoke
   rollback rotate rotate-secret sample send sign sign-on-site skip snooze solved start statement stop-clock
   submit tag test throttle ticket token training triage try unlink verify waive watch what-if withdraw
-  request-sign-off reload release-writers workaround confirm-debt end-dispute rate resend`;
+  request-sign-off reload release-writers workaround confirm-debt end-dispute rate resend false-alarm`;
 
 const exempt = [
   // Revocations, of records that cannot be edited.

@@ -61,7 +61,12 @@ export const preventionJourneys = (its: Its): void => {
   test('prevention: a failed backup is mailed to the group, and not to the customer', async () => {
     await addSite('acme-nantong', '南通工厂');
     const page = await open('tab=backups&site=acme-nantong');
-    await submit(await openForm(page, '设置策略'));
+    const policy = await openForm(page, '设置策略');
+    await button(policy, '设置策略').click();
+    await policy.getByText(/^curl .*exitCode=\$\?"$/).waitFor();
+    await inspectScreen('backup-report-line', page);
+    await page.keyboard.press('Escape');
+    await policy.waitFor({ state: 'detached' });
     const form = await openForm(page, '登记备份');
     await fillIn(form, { 完成时间: '2026-01-05T02:00' });
     await pick(form, '状态', '备份失败');
@@ -83,6 +88,43 @@ export const preventionJourneys = (its: Its): void => {
     await submit(form);
     const [{ from, to }] = (await aside.store.registers.get(scope, 'sites', site.id)).maintenance.extra;
     expect(Date.parse(to) - Date.parse(from)).toBe(3 * 3_600_000);
+
+    await open('tab=status');
+    await page.getByRole('button', { name: '改期' }).waitFor();
+    await inspectScreen('planned-maintenance', page);
+    const windows = async () => (await aside.store.registers.get(scope, 'sites', site.id)).maintenance.extra;
+    const moved = await openForm(page, '改期');
+    await fillIn(moved, { 结束时间: `${day}T22:00` });
+    await submit(moved);
+    expect((await windows()).map((one) => Date.parse(one.to) - Date.parse(from))).toEqual([2 * 3_600_000]);
+    await page.getByText(/维护窗口.*22:00/).waitFor();
+    await submit(await openForm(page, '取消维护'));
+    expect(await windows()).toEqual([]);
+  });
+
+  test('prevention: a lead declares the failure of a removed monitor a false alarm', async () => {
+    await addSite('acme-changshu', '常熟工厂');
+    const { aside, scope, visits } = its();
+    const { monitors } = aside.store;
+    const site = { id: 'acme-changshu', customer: 'acme' };
+    const job = { name: '登录页', probe: { how: 'heartbeat' }, availability: true };
+    const put = [{ id: 'job', settings: withDefaults(monitorBody.parse(job)) }];
+    const [{ token }] = await monitors.save(scope, site, { put, reason: undefined });
+    await monitors.beat(token, { ok: false, at: Date.now() });
+    const open = () => aside.store.tickets.openAt(scope, site.id, 10);
+    await expect.poll(open).toHaveLength(1);
+    await monitors.save(scope, site, { remove: ['job'], reason: 'mistyped' });
+    await visits.become('lead');
+    const page = await visits.open(`/prevention?lang=zh-CN&tab=availability&site=${site.id}`);
+    const form = await openForm(page, '标记为误报');
+    await fillIn(form, { 原因: '地址写错' });
+    await submit(form);
+    await page
+      .getByRole('row', { name: /未知.*登录页 误报：地址写错/ })
+      .first()
+      .waitFor();
+    await inspectScreen('false-alarm', page);
+    await expect.poll(open).toEqual([]);
   });
 
   test('prevention: one form and one confirmation warn the owners who run a faulty version', async () => {
@@ -104,5 +146,14 @@ export const preventionJourneys = (its: Its): void => {
     expect(text).toContain('昆山工厂：erp 7.1.0，已在 7.2 中修复');
     expect(text).not.toContain('上海');
     expect(await expectOneMailedTicket('acme-kunshan')).toEqual(['group']);
+
+    await page.keyboard.press('Escape');
+    await form.waitFor({ state: 'detached' });
+    await fillIn(await openForm(page, '编辑公告'), { 修复版本: '7.1' });
+    await submit(form);
+    await page.getByRole('row', { name: /昆山工厂.*待发送更正/ }).waitFor();
+    await inspectScreen('corrected-advisory', page);
+    await button(await openForm(page, '撤回公告'), '撤回公告').click();
+    await form.getByText('已通知以下客户的负责人').waitFor();
   });
 };

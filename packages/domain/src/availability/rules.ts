@@ -123,9 +123,14 @@ export type Outage = {
   ticket?: string;
   /** Why no ticket could be opened. */
   refused?: string;
-  /** What its ticket says already. */
-  noted?: { monitors: number; level: Level; assigned?: true; ended?: true };
+  /** How many outages of its ticket came before it, each within an hour of the next. */
+  repeats?: number;
+  /** What its ticket says already. `held`: the recovery is noted internally, and not announced yet. */
+  noted?: { monitors: number; level: Level; assigned?: true; held?: true; ended?: true };
 };
+
+/** A failure of one monitor that a lead has declared false. Its time is unknown. */
+export type FalseAlarm = Span & { monitor: string; reason: string; declaredAt: number };
 
 export type AvailabilityTerms = {
   /** Percent, with up to three decimals. */

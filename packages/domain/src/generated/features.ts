@@ -88,6 +88,7 @@ export const permissions = {
   "lookup.read": ["agent","lead","engineer","customer","qa","project-manager","customer-owner","administrator","security-administrator","auditor","bookkeeper"],
   "monitor.read": ["agent","lead","engineer","qa","project-manager","administrator"],
   "monitor.write": ["engineer","lead","administrator"],
+  "availability.correct": ["lead"],
   "availability.read": ["agent","lead","engineer","customer","qa","project-manager","customer-owner","administrator","auditor"],
   "outside-work.write": ["agent","lead","engineer","qa","project-manager","administrator"],
   "problem.read": ["agent","lead","engineer","customer","qa","project-manager","customer-owner","administrator","auditor"],

@@ -1,7 +1,8 @@
 import { availabilityRoutes } from './api/availability.ts';
+import { falseAlarmRoute } from './api/false-alarm.ts';
 import { heartbeatRoute } from './api/heartbeat.ts';
 import { historyRoute } from './api/history.ts';
-import { maintenanceRoute } from './api/maintenance.ts';
+import { maintenanceRoutes } from './api/maintenance.ts';
 import { monitorRoutes } from './api/monitors.ts';
 import { templateRoutes } from './api/templates.ts';
 
@@ -11,5 +12,6 @@ export const routes = [
   templateRoutes,
   availabilityRoutes,
   heartbeatRoute,
-  maintenanceRoute,
+  maintenanceRoutes,
+  falseAlarmRoute,
 ];

@@ -18,6 +18,9 @@ import {
 
 const path = '/v1/sites/{id}/monitors/{monitor}';
 
+const spanText = ({ from, to }: Record<'from' | 'to', string>): string =>
+  `${formatTime(from)} – ${formatTime(to)}`;
+
 const rangeCommand = (parent: Command, name: string) =>
   parent.command(name).option('--period <period>').option('--from <time>').option('--to <time>');
 
@@ -122,12 +125,23 @@ export const commands: AddCommands = (program, cli) => {
     .argument('<site>')
     .requiredOption('--from <time>')
     .requiredOption('--to <time>')
-    .action((id, body) =>
+    .option('--cancel')
+    .action((id, { cancel, ...body }) =>
       cli.print(
-        intake.post('/v1/sites/{id}/maintenance', { id, body }),
-        ({ from, to }) => `${formatTime(from)} – ${formatTime(to)}`,
+        intake.post(cancel ? '/v1/sites/{id}/maintenance/cancel' : '/v1/sites/{id}/maintenance', {
+          id,
+          body,
+        }),
+        spanText,
       ),
     );
+  ofOne('false-alarm')
+    .option('--at <time>')
+    .option('--reason <text>')
+    .action(async (id, monitor, { at, reason }) => {
+      const body = { at, reason: await requireReason(cli, reason) };
+      await cli.print(intake.post(`${path}/false-alarm`, { id, monitor, body }), spanText);
+    });
   rangeCommand(monitor, 'history')
     .argument('<site>')
     .argument('<id>')

@@ -6,6 +6,8 @@ export const meta = defineFeature({
   permissions: {
     'monitor.read': authors,
     'monitor.write': ['engineer', 'lead', 'administrator'],
+    // Declaring a failure a false alarm.
+    'availability.correct': ['lead'],
     // And the status of sites.
     'availability.read': [...readers, 'administrator', 'auditor'],
   },

@@ -1,6 +1,7 @@
 import type {
   AgreedWindows,
   Downtime,
+  FalseAlarm,
   Monitor,
   MonitorTemplate,
   Outage,
@@ -65,6 +66,7 @@ export type MonitoredSiteRow = {
   uses?: SiteUse[];
   /** The recent downtime that the audit log has. */
   logged?: Downtime[];
+  falseAlarms?: FalseAlarm[];
   review?: { from: number; dueAt: number; rev: number; leasedUntil?: number };
 };
 
@@ -75,7 +77,8 @@ export type MonitorRows = {
   monitorRollUps: RollUp & { _id: string; tenant: string; expiresAt: Date };
   monitorStates: StatesRow;
   monitoredSites: MonitoredSiteRow;
-  outages: { _id: string; tenant: string; outage: Outage };
+  /** `isFalse`: all of its failures were false alarms. */
+  outages: { _id: string; tenant: string; outage: Outage; isFalse?: true };
 };
 
 export const monitorCollections = (

@@ -10,7 +10,7 @@ import { registeredName } from '@perennial/store/register/name';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
 import { openFinding } from '../../ticket/actions/finding.ts';
-import { capacityMessages } from '../messages.ts';
+import { capacityMessages, resourceText } from '../messages.ts';
 import { forecast } from '../rules/forecast.ts';
 import { isResize } from '../rules/jumps.ts';
 import { dayAt } from '../rules/samples.ts';
@@ -68,7 +68,7 @@ const openAlarm = async (
   const state = found.state === 'full' ? 'full' : found.expected === undefined ? 'high' : 'near';
   const percent = Math.floor((100 * (found.peak ?? 0)) / (found.limit ?? Infinity));
   const name = await registeredName(deps.store, scope, 'sites', site);
-  const words = { site: name, resource, value, limit, date, earliest, latest, percent };
+  const words = { site: name, value, limit, date, earliest, latest, percent };
   return openFinding(deps, scope, {
     key: `capacity/${id}/${alarms + 1}`,
     site,
@@ -76,10 +76,10 @@ const openAlarm = async (
     ...(state === 'full' && { level: 'P2' }),
     texts: (locale) => {
       const t = capacityMessages(locale);
+      const named = { ...words, resource: resourceText(locale, resource) };
       return {
-        title: t(`alarm.${state}.title`, words),
-        description: t(`alarm.${state}.text`, words),
-        requester: { name: 'Perennial' },
+        title: t(`alarm.${state}.title`, named),
+        description: t(`alarm.${state}.text`, named),
         ...(state === 'full' && { levelReason: t('note.full') }),
       };
     },

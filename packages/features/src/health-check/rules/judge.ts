@@ -48,9 +48,9 @@ export const within = (
   evidence,
 });
 
-/** Passing needs conclusive coverage. The time before the first monitor has none. */
+/** A verdict needs conclusive coverage, as on the status page. The time before the first monitor has none. */
 const covering = (verdict: Verdict, observedMs: number, periodMs: number): Verdict => ({
-  ...(verdict.outcome === 'passed' && !isConclusive({ of: 'time', measured: observedMs, whole: periodMs })
+  ...(!isConclusive({ of: 'time', measured: observedMs, whole: periodMs })
     ? inconclusive('mostlyUnknown')
     : verdict),
   coverage: { observedMs: Math.min(observedMs, periodMs), periodMs },

@@ -89,12 +89,13 @@ export const outageTexts = ({ outage, site, monitors, now }: Facts, locale: Loca
         .join('\n\n'),
     }),
     /** The monitors after the first `noted`. */
-    more: (noted: number): string =>
+    more: (noted: number, isUnstable: boolean): string =>
       [
         noted === 0 ? t('again', { at: time(outage.from) }) : t('more'),
         ...evidence(outage.monitors.slice(noted)),
         '',
         t('cause', { monitor }),
+        ...(isUnstable && noted === 0 ? [t('unstable')] : []),
       ].join('\n'),
     raised: (): string => t('raised'),
     ended: (to: number): string => {

@@ -27,23 +27,28 @@ type Context = {
 /** A failure that returns within this time goes on the same ticket, if that is still unresolved. */
 export const reopenWithinMs = 3_600_000;
 
+/**
+ * From this repeat on, the site counts as unstable: further failures are internal notes, and a recovery is announced only
+ * when it has lasted `reopenWithinMs`. So the last mail never says that a failing site works.
+ */
+const unstableFrom = 2;
+
 const recentMs = 7 * 86_400_000;
 
-const earlierTicket = async (
+const earlierOutage = async (
   { deps, scope, outages }: Context,
   outage: Outage,
-): Promise<string | undefined> => {
-  const { ticket } =
-    outages.findLast(
-      ({ ticket, monitors, from, to }) =>
-        ticket &&
-        monitors.includes(outage.cause) &&
-        from < outage.from &&
-        to !== undefined &&
-        (outage.late || outage.from - to < reopenWithinMs),
-    ) ?? {};
-  const record = ticket === undefined ? undefined : (await deps.store.tickets.get(scope, ticket))?.record;
-  return record && isUnresolved(record) && record.level <= outage.level ? record.no : undefined;
+): Promise<Outage | undefined> => {
+  const earlier = outages.findLast(
+    ({ ticket, monitors, from, to }) =>
+      ticket &&
+      monitors.includes(outage.cause) &&
+      from < outage.from &&
+      to !== undefined &&
+      (outage.late || outage.from - to < reopenWithinMs),
+  );
+  const record = earlier?.ticket && (await deps.store.tickets.get(scope, earlier.ticket))?.record;
+  return record && isUnresolved(record) && record.level <= outage.level ? earlier : undefined;
 };
 
 const open = async (context: Context, outage: Outage, key: string): Promise<string> => {
@@ -76,8 +81,10 @@ export const openOutageTicket = async (context: Context, outage: Outage): Promis
   const key = `outage/${outage.site}/${outage.id}`;
   try {
     const own = (await deps.store.tickets.findRequest(scope, key))?.no;
-    const earlier = own === undefined ? await earlierTicket(context, outage) : undefined;
-    outage.ticket = own ?? earlier ?? (await open(context, outage, key));
+    const earlier = own === undefined ? await earlierOutage(context, outage) : undefined;
+    outage.ticket = own ?? earlier?.ticket ?? (await open(context, outage, key));
+    if (earlier && outage.from - (earlier.to ?? 0) < reopenWithinMs)
+      outage.repeats = (earlier.repeats ?? 0) + 1;
     const ended = outage.late && !earlier;
     outage.noted = {
       monitors: earlier ? 0 : outage.monitors.length,
@@ -115,17 +122,29 @@ const ownerOf = async (
   return group === undefined || group === ticket.group ? {} : { group };
 };
 
+/** The milliseconds until an unstable site's recovery is announced, if that is still to come. */
+export const heldForMs = ({ to, repeats = 0, noted }: Outage, now: number): number | undefined =>
+  to !== undefined && repeats >= unstableFrom && !noted?.ended && now < to + reopenWithinMs
+    ? to + reopenWithinMs - now
+    : undefined;
+
 /** Assigns an interface's ticket, and notes further failures and the recovery. */
 export const noteOnTicket = async (context: Context, outage: Outage): Promise<void> => {
-  const { deps, scope, site, monitors } = context;
-  const { ticket: no, noted, level, to } = outage;
+  const { deps, scope, site, monitors, outages } = context;
+  const { ticket: no, noted, level, to, repeats = 0 } = outage;
   if (no === undefined || !noted) return;
+  const isFollowed = outages.some((one) => one.ticket === no && one.from > outage.from);
+  const isHeld =
+    to !== undefined &&
+    repeats >= unstableFrom &&
+    (isFollowed || heldForMs(outage, deps.now()) !== undefined);
   const watched = monitors.find(({ id }) => id === outage.cause)?.settings.interface;
   const due = {
     assign: watched && !noted.assigned,
     raise: level < noted.level,
     more: outage.monitors.length > noted.monitors,
-    end: to !== undefined && !noted.ended,
+    hold: isHeld && !noted.held && !noted.ended,
+    end: to !== undefined && !noted.ended && !isHeld,
   };
   if (!Object.values(due).some(Boolean)) return;
   const [found, locale] = await Promise.all([
@@ -149,18 +168,22 @@ export const noteOnTicket = async (context: Context, outage: Outage): Promise<vo
   }
   if (due.more)
     await give('updates', `failed-${outage.monitors.length}`, {
-      text: texts.more(noted.monitors),
-      visibility: 'internal',
+      text: texts.more(noted.monitors, repeats === unstableFrom),
+      visibility: noted.monitors === 0 && repeats <= unstableFrom ? 'public' : 'internal',
     });
+  if (due.hold && to !== undefined)
+    await give('updates', 'held', { text: texts.ended(to), visibility: 'internal' });
   if (due.end && to !== undefined) {
     await give('updates', 'recovered', { text: texts.ended(to), visibility: 'public' });
     await give('alert-ended', 'ended', { endedAt: to });
   }
   outage.noted = {
+    ...noted,
     monitors: outage.monitors.length,
     level,
     ...(watched && { assigned: true }),
-    ...(to !== undefined && { ended: true }),
+    ...(due.hold && { held: true }),
+    ...(due.end && { ended: true }),
   };
   await deps.store.outages.put(outage);
 };

@@ -6,7 +6,7 @@ import type { Review } from '../queries/reviews.ts';
 import { planOutages } from '../rules/outages.ts';
 import { contractIn } from '../rules/target.ts';
 import { logOutages } from './log-outages.ts';
-import { noteOnTicket, openOutageTicket, reopenWithinMs } from './outage-ticket.ts';
+import { heldForMs, noteOnTicket, openOutageTicket, reopenWithinMs } from './outage-ticket.ts';
 import { monitorScope } from './results.ts';
 
 /** Returns the milliseconds after which the site needs another review, if it does. */
@@ -44,5 +44,8 @@ export const reviewSite = async (
   for (const outage of context.outages) await openOutageTicket(context, outage);
   await logOutages(store, scope, site, now);
   for (const outage of context.outages) await noteOnTicket(context, outage);
-  return againInMs ?? (outages.some(({ refused, to }) => refused && to === undefined) ? 60_000 : undefined);
+  const waits = outages.flatMap((one) =>
+    one.refused && one.to === undefined ? 60_000 : (heldForMs(one, now) ?? []),
+  );
+  return againInMs ?? (waits.length > 0 ? Math.min(...waits) : undefined);
 };

@@ -1,6 +1,6 @@
 /** A site whose agent is silent is unknown, not down. Somebody must still find out why nothing is watching it. */
 
-import { isoIn } from '@perennial/domain/calendar/iso';
+import { timeText } from '@perennial/messages/format/time';
 import type { UseCaseDeps } from '../../deps.ts';
 import { attempt, bilingual, findingTexts, systemScope } from '../../protection/actions/ticket.ts';
 import { endFinding, openFinding } from '../../ticket/actions/finding.ts';
@@ -32,7 +32,7 @@ export const trackSilentAgents = async (deps: UseCaseDeps, tenant: string): Prom
         to: now,
       });
       if (maintenanceAt(site, true).length > 0) return;
-      const words = { id, site: site.name, since: isoIn(site.timeZone)(heardAt) };
+      const words = { id, site: site.name };
       await openFinding(deps, scope, {
         key: `${fingerprint}/${heardAt}`,
         fingerprint,
@@ -41,7 +41,7 @@ export const trackSilentAgents = async (deps: UseCaseDeps, tenant: string): Prom
         level: 'P2',
         texts: findingTexts(
           (t) => t('agent.title', words),
-          (t) => t('agent.text', words),
+          (t, locale) => t('agent.text', { ...words, since: timeText(heardAt, site.timeZone, locale) }),
         ),
       });
     });

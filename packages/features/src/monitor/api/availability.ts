@@ -1,7 +1,12 @@
 /** What customers see too: availability and current status. Probes and their evidence are left out. */
 
 import { coversPeriod, narrowedTo } from '@perennial/domain/access/period';
-import type { Monitor, MonitorState, Outage } from '@perennial/domain/availability/rules';
+import {
+  type Monitor,
+  type MonitorState,
+  monitorLimits,
+  type Outage,
+} from '@perennial/domain/availability/rules';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { instantOf, localAt } from '@perennial/domain/calendar/zone';
 import type { Span } from '@perennial/domain/freeze/rules';
@@ -11,11 +16,12 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
+import { windowsOf } from '@perennial/store/availability/site-history';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { availabilityAt, sitesOf } from '../queries/availability.ts';
 import { withIncidents } from '../rules/incidents.ts';
-import { availabilityOf, clip, overlay } from '../rules/intervals.ts';
+import { availabilityOf, clip, countedSpans, downtimeOf, overlay } from '../rules/intervals.ts';
 import { currentState, maintenanceIn, rangeOf, rangeQuery, siteOf, tag } from './read.ts';
 import { availabilityList, siteAvailabilitySchema, statusSchema } from './responses.ts';
 
@@ -118,13 +124,25 @@ export const availabilityRoutes: Routes = (app, deps) => {
       ] = await Promise.all([
         availabilityAt(store, scope, [site], range, { now }),
         range.from < range.to ? store.outages.within(scope.tenant, [site.id], range) : [],
-        store.monitors.list(scope.tenant, [site.id]),
+        store.monitors.histories(scope.tenant, site.id, range),
       ]);
+      const past = { from: range.from, to: Math.min(range.to, now) };
+      const failures = monitors.flatMap((one) =>
+        countedSpans(one, past)
+          .flatMap((span) => downtimeOf(one, span, now))
+          .filter(({ to }) => to > now - monitorLimits.resultsKeptMs && (to < now || !one.isRunning))
+          .map((span) => ({ ...span, monitor: one.id, name: one.settings.name })),
+      );
+      const falseAlarms = monitors.flatMap(({ falseAlarms, settings: { name } }) =>
+        clip(falseAlarms, range).map((one) => ({ ...one, name })),
+      );
       return respond({
         ...found,
         ...named(site),
         ...range,
         outages: outages.map(outageView(monitors)),
+        failures,
+        falseAlarms,
       });
     },
   });
@@ -190,6 +208,9 @@ export const availabilityRoutes: Routes = (app, deps) => {
           coverage,
           outages: outages.filter((one) => one.site === site.id).map(outageView(own)),
           nextMaintenance: spans?.find(({ to }) => to > now),
+          plannedMaintenance: windowsOf(site)
+            .extra.filter(({ to }) => to > now)
+            .toSorted((a, b) => a.from - b.from),
         };
       });
       return respond({ items });

@@ -279,6 +279,65 @@ test('an engineer plans one maintenance window, but not in the past', async () =
   expect(await tickets()).toEqual([]);
 });
 
+test('a planned window is moved and cancelled, and its past part stays maintenance', async () => {
+  const { play, site, availability } = await aSite({ web });
+  const span = (from, to) => ({ from: iso(morning + from * minute), to: iso(morning + to * minute) });
+  const post = async (path, body) =>
+    (await world.as('lead', 'POST', `/v1/sites/${site}/${path}`, { body })).status;
+  const planned = async () =>
+    (await world.as('acme', 'GET', `/v1/status?site=${site}`)).json.items[0].plannedMaintenance;
+  await post('maintenance', span(60, 70));
+  expect(await post('maintenance', { ...span(1, 9), replaces: (await planned())[0] })).toBe(200);
+  expect((await planned()).map(({ to }) => Date.parse(to))).toEqual([morning + 9 * minute]);
+  await play({ web: '....' });
+  expect([
+    await post('maintenance/cancel', span(60, 70)),
+    await post('maintenance/cancel', span(1, 9)),
+  ]).toEqual([422, 200]);
+  expect(await planned()).toEqual([]);
+  await play({ web: '..........' });
+  expect(await availability(9)).toMatchObject({ maintenanceMs: 2 * minute + 100 });
+});
+
+const declareFalse = (site, id, as = 'lead') =>
+  world.as(as, 'POST', `/v1/sites/${site}/monitors/${id}/false-alarm`, { body: { reason: 'Mistyped URL' } });
+
+test('a false alarm that has ended becomes unknown time, which the customer sees, and its ticket is cancelled', async () => {
+  const { play, tickets, site, availability } = await aSite({ web });
+  await play({ web: 'xxxx' });
+  expect((await declareFalse(site, 'web')).json.errors).toMatchObject([{ code: 'failing' }]);
+  await play({ web: 'xxxx...' });
+  expect((await declareFalse(site, 'web', 'agent')).status).toBe(403);
+  expect(await availability(6)).toMatchObject({ downMs: 4 * minute, failures: [{ monitor: 'web' }] });
+  expect((await declareFalse(site, 'web')).status).toBe(200);
+  await play({ web: 'xxxx....' });
+  expect(await availability(6)).toMatchObject({
+    downMs: 0,
+    unknownMs: 4 * minute,
+    upMs: 2 * minute,
+    outages: [],
+    falseAlarms: [{ name: 'Web', reason: 'Mistyped URL' }],
+  });
+  const [ticket, second] = await tickets();
+  expect([commandsTo(ticket).at(-1), second]).toMatchObject([{ name: 'cancel' }, undefined]);
+  expect(await world.store.outages.logged('north', site)).toEqual([]);
+  expect((await declareFalse(site, 'web')).json.errors).toMatchObject([{ code: 'noFailure' }]);
+});
+
+test('the false alarm of a removed monitor leaves the real downtime of another, and their ticket', async () => {
+  const { play, tickets, site, availability } = await aSite({ web, typo: web });
+  await play({ web: '...', typo: 'xxx' });
+  await play({ web: '...xxx', typo: 'xxxxxx' });
+  await play({ web: '...xxx...', typo: 'xxxxxxxxx' });
+  await world.as('lead', 'DELETE', `/v1/sites/${site}/monitors/typo`, { headers: why });
+  expect((await declareFalse(site, 'typo')).status).toBe(200);
+  expect(await availability(8)).toMatchObject({ downMs: 3 * minute, upMs: 0, outages: [{}] });
+  expect(commandsTo((await tickets())[0]).at(-1)).toMatchObject({
+    name: 'updates',
+    body: { visibility: 'public' },
+  });
+});
+
 test('a worker that dies after opening the ticket neither loses nor doubles it', async () => {
   const { play, tickets, site } = await aSite({ web });
   const put = (outage) =>
@@ -479,6 +538,8 @@ test("a health check counts the time before a site's first monitor as not measur
   };
   expect(await judged(to - 30 * 86_400_000)).toEqual(['inconclusive', 'inconclusive']);
   expect(await judged(morning)).toEqual(['passed', 'passed']);
+  const seen = { availabilityPct: 50, observedMs: 4 * minute, periodMs: 30 * 86_400_000 };
+  expect(judgeAvailability({}, seen).outcome).toBe('inconclusive');
 });
 
 test('each contract judges a site by its own bands, for the time in which it had the site', async () => {

@@ -115,11 +115,19 @@ const outageSchema = model('Outage', {
   ticket: z.string().optional(),
 });
 
+const failure = { monitor: z.string(), name: z.string(), ...range };
+
+export const falseAlarmSchema = model('FalseAlarm', { ...failure, reason: z.string(), declaredAt: instant });
+
 export const siteAvailabilitySchema = model('SiteAvailability', {
   ...siteFigures,
   ...range,
   intervals: z.array(intervalSchema),
   outages: z.array(outageSchema),
+  failures: z
+    .array(z.object(failure))
+    .describe('Of each monitor that counted, if they can still be declared false'),
+  falseAlarms: z.array(falseAlarmSchema),
 });
 
 export const statusSchema = model('SiteStatus', {
@@ -137,4 +145,5 @@ export const statusSchema = model('SiteStatus', {
     .array(z.object({ ticket: z.string(), from: instant }))
     .describe('Unresolved P1 incidents that people reported. They count in `state`, not in `percent`.'),
   nextMaintenance: z.object(range).optional().describe('The current or next one within 14 days'),
+  plannedMaintenance: z.array(z.object(range)).describe('The single windows that are not over'),
 });

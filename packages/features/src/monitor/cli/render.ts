@@ -86,6 +86,16 @@ export const intervalsSheet = (found: MonitorHistory | SiteAvailability): string
           elapsed: formatDuration(Date.parse(to) - Date.parse(from)),
         })),
       ),
+    'falseAlarms' in found &&
+      found.falseAlarms.length > 0 &&
+      table(
+        found.falseAlarms.map(({ name, from, to, reason }) => ({
+          name,
+          from: formatTime(from),
+          to: formatTime(to),
+          reason,
+        })),
+      ),
   );
 
 export const statusTable = (sites: SiteStatus[]): string =>

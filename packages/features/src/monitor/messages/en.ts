@@ -1,5 +1,9 @@
 export const errors = {
   'monitor.maintenancePast': 'This time is over. Maintenance excuses only the time after it was planned.',
+  'monitor.maintenanceUnknown':
+    'The site has no such maintenance window. It may have been moved or cancelled.',
+  'monitor.noFailure': 'Monitor {id} has no such failure in the last 14 days.',
+  'monitor.stillFailing': 'Monitor {id} is still failing. Correct it and wait until it is up, or remove it.',
   'monitor.notFound': 'Site {site} has no monitor {id}.',
   'monitor.templateNotFound': 'Monitor template {id} does not exist.',
   'monitor.refused': 'Monitor {id} was tried and cannot be used: {evidence}',
@@ -27,6 +31,10 @@ export const help = {
   'monitor maintenance <site>': 'site ID',
   'monitor maintenance --from': 'start, such as 2026-03-07T20:00:00+08:00',
   'monitor maintenance --to': 'end',
+  'monitor maintenance --cancel': 'cancel the window with these times',
+  'monitor false-alarm': 'declare a failure false, so that its time counts as not measured',
+  'monitor false-alarm --at': 'a time within the failure (default: the latest failure)',
+  'monitor false-alarm --reason': 'why it was false; the customer reads this',
   'monitor': 'monitors, site status and availability',
   'monitor <site>': 'site ID',
   'monitor <id>': 'monitor ID',
@@ -96,6 +104,12 @@ export const pages = {
   'planMaintenance': 'Plan maintenance',
   'planMaintenanceIntro':
     'In this time no ticket opens, downtime does not count, and a signed upgrade may run. Agree on it with the customer first.',
+  'moveMaintenance': 'Move',
+  'cancelMaintenance': 'Cancel maintenance',
+  'falseAlarm': 'False alarm',
+  'falseAlarmOf': 'False alarm of {name}: {reason}',
+  'falseAlarmIntro':
+    'This failure of {name} then counts as not measured, and its ticket is cancelled unless it has a real failure too. The customer reads your reason. This cannot be undone.',
   'maintenanceFrom': 'Start',
   'maintenanceTo': 'End',
   'nextMaintenance': 'Maintenance: {from} to {to}',
@@ -209,6 +223,9 @@ export const texts = {
   'more': 'Also failing:',
   'again': 'Failed again at {at}:',
   'cause': 'The probable cause is "{monitor}".',
+  'unstable': 'The site is unstable. The next mail follows when it has worked for an hour.',
+  'falseAlarm':
+    'The failure of "{monitor}" from {from} to {to} was a false alarm, and counts as not measured: {reason}',
   'raised': 'A monitor of a higher level has failed as well',
   'ended': 'The service recovered at {at}, after {duration}.',
   'withdrawn': 'The failed monitors were disabled or removed at {at}. No recovery was observed.',

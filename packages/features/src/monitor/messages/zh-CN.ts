@@ -3,6 +3,9 @@ import type * as en from './en.ts';
 
 export const errors = {
   'monitor.maintenancePast': '该时段已经过去。维护窗口只对登记之后的时间生效。',
+  'monitor.maintenanceUnknown': '该站点没有此维护窗口，可能已改期或取消。',
+  'monitor.noFailure': '监控项 {id} 最近 14 天内没有该故障。',
+  'monitor.stillFailing': '监控项 {id} 仍处于故障状态。请先修正并等待其恢复正常，或删除该监控项。',
   'monitor.notFound': '站点 {site} 没有监控项 {id}。',
   'monitor.templateNotFound': '监控模板 {id} 不存在。',
   'monitor.refused': '监控项 {id} 试运行未通过：{evidence}',
@@ -28,6 +31,10 @@ export const help = {
   'monitor maintenance <site>': '站点标识',
   'monitor maintenance --from': '开始时间，例如 2026-03-07T20:00:00+08:00',
   'monitor maintenance --to': '结束时间',
+  'monitor maintenance --cancel': '取消该时段的维护窗口',
+  'monitor false-alarm': '将一次故障标记为误报，该时段按未监测处理',
+  'monitor false-alarm --at': '故障期间的任一时间（默认为最近一次故障）',
+  'monitor false-alarm --reason': '误报原因，客户可见',
   'monitor': '监控项、站点状态与可用率',
   'monitor <site>': '站点标识',
   'monitor <id>': '监控项标识',
@@ -94,6 +101,12 @@ export const pages = {
   'planMaintenance': '安排维护',
   'planMaintenanceIntro':
     '维护期间不创建工单、不计停机时间，已签署的升级也可能在此期间执行。请先与客户商定。',
+  'moveMaintenance': '改期',
+  'cancelMaintenance': '取消维护',
+  'falseAlarm': '标记为误报',
+  'falseAlarmOf': '{name} 误报：{reason}',
+  'falseAlarmIntro':
+    '{name} 的这次故障将按未监测处理；如果工单上没有其他真实故障，工单将被取消。客户可以看到所填原因。此操作不可撤销。',
   'maintenanceFrom': '开始时间',
   'maintenanceTo': '结束时间',
   'nextMaintenance': '维护窗口：{from} 至 {to}',
@@ -201,6 +214,8 @@ export const texts = {
   'more': '以下监控项也检测失败：',
   'again': '{at} 再次检测失败：',
   'cause': '可能的根因：“{monitor}”。',
+  'unstable': '站点反复故障，连续正常运行一小时后才会再次邮件通知。',
+  'falseAlarm': '“{monitor}”在 {from} 至 {to} 的故障为误报，该时段按未监测处理。原因：{reason}',
   'raised': '更高级别的监控项也已检测失败',
   'ended': '服务已于 {at} 恢复，故障持续 {duration}。',
   'withdrawn': '相关监控项已于 {at} 停用或删除，未观测到服务恢复。',

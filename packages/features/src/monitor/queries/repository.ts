@@ -9,6 +9,7 @@ import type { Incident } from '../rules/incidents.ts';
 import { countedSpans, type History } from '../rules/intervals.ts';
 import { monitorKey } from '../rules/schedule.ts';
 import { noteAvailability, settledSpans } from './credits.ts';
+import { falseAlarmStore } from './false-alarms.ts';
 import { siteMaintenance } from './maintenance.ts';
 import { recordResults } from './record.ts';
 import { monitorRuns } from './runs.ts';
@@ -19,7 +20,8 @@ import { unpackChange } from './states.ts';
 /** Reads take site ids, which the caller gets from the sites register within its scope. */
 export const monitorRepository = (context: StoreContext, contractOf: KnownContracts) => {
   const { rows } = context;
-  /** Adds to each monitor its state changes, from the last one before the range at least. */
+  const { falseAlarms, addFalseAlarm } = falseAlarmStore(context);
+  /** Adds to each monitor its false alarms, and its state changes from the last one before the range at least. */
   const withChanges = async <M extends MonitorRef>(
     tenant: string,
     monitors: readonly M[],
@@ -34,8 +36,10 @@ export const monitorRepository = (context: StoreContext, contractOf: KnownContra
       .toArray();
     chunks.sort((a, b) => (a._id < b._id ? -1 : 1));
     const byMonitor = Map.groupBy(chunks, ({ site, monitor }) => `${site}/${monitor}`);
+    const alarms = await falseAlarms(tenant, distinct('site').$in);
     return monitors.map((one) => ({
       ...one,
+      falseAlarms: alarms.get(one.site)?.filter(({ monitor }) => monitor === one.id) ?? [],
       changes: (byMonitor.get(`${one.site}/${one.id}`) ?? []).flatMap(({ changes }) =>
         changes.map(unpackChange),
       ),
@@ -50,6 +54,16 @@ export const monitorRepository = (context: StoreContext, contractOf: KnownContra
     record: recordResults(context),
     noteAvailability: noteAvailability(context, contractOf),
     withChanges,
+    addFalseAlarm,
+    /** Every monitor that the site has had. */
+    async histories(tenant: string, site: string, range: Span) {
+      const found = await rows.monitors.find({ tenant, site }).toArray();
+      const all = found.map((row) => ({
+        ...monitorOf(row),
+        isRunning: row.settings.enabled && !row.removed,
+      }));
+      return withChanges(tenant, all, range);
+    },
     tenants: (): Promise<string[]> => rows.monitoredSites.distinct('tenant'),
     incidents: (tenant: string, sites: readonly string[]): Promise<Incident[]> =>
       rows.tickets

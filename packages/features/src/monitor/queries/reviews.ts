@@ -48,12 +48,17 @@ export const outageRepository = ({ rows, transact, now }: StoreContext) => ({
   },
   async put(outage: Outage): Promise<void> {
     const { tenant, site, id } = outage;
-    await rows.outages.replaceOne({ _id: `${tenant}/${site}/${id}` }, { tenant, outage }, { upsert: true });
+    await rows.outages.updateOne(
+      { _id: `${tenant}/${site}/${id}` },
+      { $set: { tenant, outage } },
+      { upsert: true },
+    );
   },
-  /** Those that overlap the range, the latest first. The caller has checked access to the sites. */
+  /** Those that overlap the range, the latest first, without false alarms. The caller has checked access to the sites. */
   async within(tenant: string, sites: readonly string[], { from, to }: Span): Promise<Outage[]> {
     const filter = {
       tenant,
+      'isFalse': { $exists: false },
       'outage.site': { $in: sites },
       'outage.to': { $not: { $lt: from } },
       'outage.from': { $lt: to },

@@ -13,7 +13,10 @@ import type { Span } from '@perennial/domain/freeze/rules';
 import { openWindows } from '@perennial/domain/freeze/windows';
 import { stateNow } from './track.ts';
 
-export type History = Pick<Monitor, 'id' | 'counted' | 'tracker'> & { changes: StateChange[] };
+export type History = Pick<Monitor, 'id' | 'counted' | 'tracker'> & {
+  changes: StateChange[];
+  falseAlarms?: readonly Span[];
+};
 
 export const clip = <S extends Span>(spans: readonly S[], { from, to }: Span): S[] =>
   spans
@@ -24,19 +27,32 @@ export const clip = <S extends Span>(spans: readonly S[], { from, to }: Span): S
         : { ...span, from: Math.max(span.from, from), to: Math.min(span.to, to) },
     );
 
-/** Covers the whole range, which must not end after `now`. */
-export const intervalsOf = ({ changes, tracker }: History, range: Span, now: number): StateInterval[] => {
+/** Covers the whole range, which must not end after `now`. A false alarm is unknown time. */
+export const intervalsOf = (
+  { changes, tracker, falseAlarms = [] }: History,
+  range: Span,
+  now: number,
+): StateInterval[] => {
   const latest = stateNow(tracker, now);
   const all: StateChange[] = [
     { at: 0, state: 'unknown' },
     ...changes,
     ...(latest.state === tracker?.state ? [] : [latest]),
   ];
-  return clip(
+  const measured = clip(
     all.map(({ at, state }, i) => ({ from: at, to: all[i + 1]?.at ?? range.to, state })),
     range,
   );
+  if (falseAlarms.length === 0) return measured;
+  return overlay(
+    measured.flatMap((one) =>
+      one.state === 'down' ? [{ ...one, state: 'unknown' }, ...without([one], falseAlarms)] : one,
+    ),
+  );
 };
+
+export const downtimeOf = (history: History, range: Span, now: number): StateInterval[] =>
+  intervalsOf(history, range, now).filter(({ state }) => state === 'down');
 
 const precedence: readonly MonitorState[] = ['maintenance', 'down', 'unknown', 'degraded', 'up'];
 

@@ -1,4 +1,5 @@
 /** A monitor of Acme's site, and its rows in the tenancy and reason tests. */
+import { randomUUID } from 'node:crypto';
 import { monitorBody, withDefaults } from '../model.ts';
 
 const heartbeat = (name) => ({ name, probe: { how: 'heartbeat' } });
@@ -39,6 +40,8 @@ export const tenancyRows = [
   row(`POST ${one}/token`, 403, 404),
   row('POST /v1/sites/:id/monitors', 403, 404, { template: 'acme-erp' }),
   row('POST /v1/sites/:id/maintenance', 403, 404, {}),
+  row('POST /v1/sites/:id/maintenance/cancel', 403, 404, {}),
+  row(`POST ${one}/false-alarm`, 403, 404, {}),
   row('GET /v1/monitor-templates', 403, 200),
   row('DELETE /v1/monitor-templates/:id', 403, 404),
   row('PUT /v1/monitor-templates/:id', 403, 422, {}),
@@ -68,6 +71,31 @@ export const reasons = {
   'DELETE /v1/monitor-templates/:id': change(...ofTemplate),
   'POST /v1/sites/:id/monitors': { none: 'the template is the reason, and its change has one' },
   [`POST ${one}/token`]: { none: 'it only replaces a secret' },
-  'POST /v1/sites/:id/maintenance': { none: 'it only adds a window, which is recorded as the reason' },
+  'POST /v1/sites/:id/maintenance': { none: 'the window is recorded as the reason' },
+  'POST /v1/sites/:id/maintenance/cancel': { none: 'the window is recorded as the reason' },
+  [`POST ${one}/false-alarm`]: {
+    change: async ({ world }) => {
+      const [{ store, clock, scopeOf }, site, id] = [
+        world,
+        'acme-shanghai',
+        `job-${randomUUID().slice(0, 8)}`,
+      ];
+      const put = [{ id, settings: withDefaults(monitorBody.parse(heartbeat(id))) }];
+      await store.monitors.save(scopeOf('lead'), { id: site, customer: 'acme' }, { put, reason: 'test' });
+      const results = ['down', 'up'].map((verdict, i) => ({
+        at: clock.now - 2_000 + i * 1_000,
+        verdict,
+        tookMs: 0,
+        evidence: '',
+      }));
+      await store.monitors.record([{ tenant: 'north', site, id, results }]);
+      return {
+        path: `/v1/sites/${site}/monitors/${id}/false-alarm`,
+        by: 'lead',
+        fields: {},
+        stream: `monitor/${site}/${id}`,
+      };
+    },
+  },
   'POST /hooks/heartbeat/:token': { none: 'a report of a job' },
 };

@@ -49,7 +49,15 @@ export const checkEffect = async (deps: ProblemDeps, scope: Scope, problem: Prob
     store.problemReads.incidentsOf(problem),
     store.problemReads.incidentsIn(tenant, span),
   ]);
-  const again = recurrencesOf(problem, linked, since);
+  // A monitor that fails again uses its earlier ticket.
+  const outages = await store.outages.within(tenant, [...new Set(linked.map(({ site }) => site))], span);
+  const failedAgain = linked.filter((one) =>
+    outages.some(({ ticket, from }) => ticket === one.no && from >= span.from),
+  );
+  const again = [
+    ...failedAgain,
+    ...recurrencesOf(problem, linked, since).filter((one) => !failedAgain.some(({ no }) => no === one.no)),
+  ];
   if (again.length === 0 && now < observation.until) return;
   const reason =
     again.length > 0
@@ -67,7 +75,7 @@ export const checkEffect = async (deps: ProblemDeps, scope: Scope, problem: Prob
   const next: Record<typeof result, Problem> = {
     effective: { ...problem, state: 'closed', observation: undefined },
     recurred: {
-      ...withIncidents(problem, again.slice(0, room), now),
+      ...withIncidents(problem, again.slice(0, failedAgain.length + room), now),
       state: 'investigating',
       observation: undefined,
     },

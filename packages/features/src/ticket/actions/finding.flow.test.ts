@@ -13,6 +13,7 @@ import { recordAgentResults } from '../../monitor/actions/results.ts';
 import { reviewSite } from '../../monitor/actions/review.ts';
 import { trackSilentAgents } from '../../monitor/actions/silent-agents.ts';
 import { monitorBody, withDefaults } from '../../monitor/model.ts';
+import { sweepProblems } from '../../problem/actions/sweep.ts';
 import { systemScope } from '../../protection/actions/ticket.ts';
 import { someDrillSettings } from '../../protection/testing/access-cases.ts';
 import { trackSignature } from '../../security-review/actions/decide.ts';
@@ -172,6 +173,8 @@ test.each(Object.keys(causes))('the ticket of %s is mailed once', async (file) =
   const tickets = await ticketsAt(site);
   expect(tickets).toHaveLength(1);
   expect(await mailedToLead(tickets[0], 'opened')).toEqual([expect.stringContaining(tickets[0].no)]);
+  expect(tickets[0].requester.name).not.toBe(tickets[0].run);
+  expect(tickets[0].description).not.toMatch(/\d\dT\d\d:|\bdisk\b/);
   const assigned = await t.post('lei', `/v1/tickets/${tickets[0].no}/assign`, { assignee: 'lei' });
   expect(assigned.status).toBe(200);
 });
@@ -200,4 +203,67 @@ test.each([
   expect(await ticketsAt(site)).toHaveLength(1);
   await pass(site);
   expect(await ticketsAt(site)).toEqual([]);
+});
+
+/** One result a minute, each reviewed as it arrives. */
+const probe = async (site, text) => {
+  for (const char of text) {
+    t.clock.now += 60_000;
+    const result = {
+      check: 'monitor/web',
+      at: t.clock.now,
+      outcome: char === 'x' ? 'failed' : 'ok',
+      tookMs: 5,
+      evidence: '',
+    };
+    await recordAgentResults(t.store, { tenant: 'north', site }, [result]);
+    for (let due = await t.store.outages.claimReview(); due; due = await t.store.outages.claimReview())
+      await t.store.outages.endReview(due, await reviewSite(t.deps, due));
+  }
+};
+
+test('a recovery and a new failure are mailed, and an unstable site is quiet until it has worked for an hour', async () => {
+  const site = await addSite('unstable');
+  await watch(site);
+  const mails = async () => {
+    const [ticket, second] = await ticketsAt(site);
+    expect(second).toBeUndefined();
+    const texts = await mailedToLead(ticket, 'update-posted');
+    return texts.map((text) => /再次检测失败|恢复，故障持续/.exec(text)?.[0].slice(0, 2)).join(' ');
+  };
+  const episode = 'xxx........';
+  await probe(site, episode);
+  expect(await mails()).toBe('恢复');
+  const [{ no }] = await ticketsAt(site);
+  await t.post('lei', `/v1/tickets/${no}/assign`, { assignee: 'lei' });
+  await probe(site, episode.repeat(4));
+  expect(await mails()).toBe('恢复 再次 恢复 再次');
+  await probe(site, '.'.repeat(55));
+  expect(await mails()).toBe('恢复 再次 恢复 再次 恢复');
+  expect(await mailedToLead((await ticketsAt(site))[0], 'alert-ended')).toEqual([]);
+});
+
+test('a failure on the same ticket reopens its resolved problem', async () => {
+  const site = await addSite('recurring');
+  await watch(site);
+  await probe(site, 'xxx...');
+  const tickets = (await ticketsAt(site)).map(({ no }) => no);
+  const { no } = (await t.post('lei', '/v1/problems', { title: 'Pool', tickets })).json;
+  const step = async (name, body) => (await t.post('lei', `/v1/problems/${no}/${name}`, body)).json;
+  await step('cause', { category: 'software', summary: 'Leak', whys: ['No limit'] });
+  const { actions } = await step('action', {
+    kind: 'corrective',
+    what: 'Limit',
+    owner: 'lei',
+    dueOn: '2026-02-01',
+  });
+  await t.post('lei', `/v1/improvements/${actions[0].no}`, { state: 'done', reason: 'deployed' });
+  await step('resolve', { observeDays: 10 });
+  const after = async (text) => {
+    await probe(site, text);
+    await sweepProblems(t.deps);
+    return t.store.problems.get(system, no);
+  };
+  expect(await after('.')).toMatchObject({ state: 'resolved' });
+  expect(await after('xxx')).toMatchObject({ state: 'investigating', checks: [{ recurrences: tickets }] });
 });

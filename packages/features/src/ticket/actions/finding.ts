@@ -67,7 +67,7 @@ export const openFinding = async (
     channel: 'alert',
     impact: 'user',
     urgency: 'normal',
-    requester: { name: finding.run ?? 'Perennial' },
+    requester: { name: 'Perennial' },
     attachments: [],
     ...finding,
     ...rest,

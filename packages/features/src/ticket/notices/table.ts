@@ -20,6 +20,9 @@ type Row = NoticeTable[EventKind];
 
 const maxPoorRating = 2;
 
+/** The request id of what monitoring writes on an outage's ticket. */
+export const monitoringRequestId = 'monitoring';
+
 /** Steps that need nothing of the customer and carry no message. */
 const bookkeeping: readonly EventKind[] = [
   'acknowledged',
@@ -45,9 +48,13 @@ const feedbackRow = ({ kind, data: { rating, note } }: TicketEvent): Row => {
   return note ? { assignee: 'email' } : {};
 };
 
-/** A finding that occurs again reaches those who work on its ticket. */
-const recurrenceRow = ({ kind, actor }: TicketEvent, { run, type, assignee }: TicketRecord): Row => {
-  if (kind !== 'update-posted' || actor.kind !== 'system' || run === undefined || type !== 'alert') return {};
+const isOfOutage = ({ actor, requestId }: TicketEvent): boolean =>
+  actor.kind === 'system' && requestId === monitoringRequestId;
+
+/** A finding that occurs again, and an outage's recovery, reach those who work on its ticket. */
+const recurrenceRow = (event: TicketEvent, { run, type, assignee }: TicketRecord): Row => {
+  const isOfFinding = event.actor.kind === 'system' && run !== undefined && type === 'alert';
+  if (event.kind !== 'update-posted' || !(isOfFinding || isOfOutage(event))) return {};
   return assignee === undefined ? { group: 'email' } : { assignee: 'email' };
 };
 
@@ -86,6 +93,8 @@ export const audiencesOf = (
       const channel = row[audience];
       if (!channel || (isForStaff({ event, record: ticket }) && customerAudiences.has(audience))) return [];
       if (channel === 'email' && isUnmailed(audience, event, ticket)) return [];
+      // The update before it has announced the recovery.
+      if (channel === 'email' && event.kind === 'alert-ended' && isOfOutage(event)) return [];
       if (event.kind === 'corrected' && !hearsOfCorrection(audience, event, ticket)) return [];
       return [[audience, channel]];
     }),

@@ -1,15 +1,18 @@
 /** Availability by site. Each figure links to the intervals behind it. */
 import { Badge, Button, Group, Stack, Text } from '@mantine/core';
-import type { Availability, StateInterval } from '@perennial/client/client';
+import type { Availability, SiteAvailability, StateInterval } from '@perennial/client/client';
 import { monitorPages } from '@perennial/features/monitor/messages';
 import { api } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { useDuration } from '../../parts/duration.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
+import { useReasonField } from './edit.tsx';
 import {
   AvailabilityText,
   PeriodSelect,
@@ -38,6 +41,45 @@ const Target = ({ target, met }: Pick<Availability, 'target' | 'met'>) => {
   );
 };
 
+/** The failed monitors of a time that was down, and the false alarms of any other. */
+const Causes = ({ of, interval: { from, to, state } }: { of: SiteAvailability; interval: StateInterval }) => {
+  const s = useMessages(monitorPages);
+  const { can } = useMe();
+  const reasonField = useReasonField();
+  const overlaps = (one: { from: string; to?: string | undefined }): boolean =>
+    Date.parse(one.from) < Date.parse(to) && Date.parse(from) < Date.parse(one.to ?? to);
+  if (state !== 'down')
+    return of.falseAlarms
+      .filter(overlaps)
+      .map((one) => <div key={`${one.monitor} ${one.from}`}>{s('falseAlarmOf', one)}</div>);
+  const failures = can('availability.correct') ? of.failures.filter(overlaps) : [];
+  return (
+    <Group gap="xs">
+      {of.outages.filter(overlaps).map(({ from, monitors, ticket }) => (
+        <div key={`${from} ${monitors}`}>
+          {monitors.join(', ')} <TicketLink no={ticket} />
+        </div>
+      ))}
+      {failures.map(({ monitor, name, from, to }) => (
+        <DialogButton
+          key={`${monitor} ${from}`}
+          size="compact-xs"
+          label={failures.length > 1 ? `${s('falseAlarm')} · ${name}` : s('falseAlarm')}
+          intro={<Text size="sm">{s('falseAlarmIntro', { name })}</Text>}
+          form={{ fields: [reasonField], bodyOf: ({ reason = '' }) => ({ reason }) }}
+          send={({ reason }) =>
+            api.post('/v1/sites/{id}/monitors/{monitor}/false-alarm', {
+              params: { id: of.site, monitor },
+              body: { at: new Date((Date.parse(from) + Date.parse(to)) / 2).toISOString(), reason },
+            })
+          }
+          changes={[]}
+        />
+      ))}
+    </Group>
+  );
+};
+
 const SiteIntervals = ({ site: id, period }: { site: string; period: string }) => {
   const s = useMessages(monitorPages);
   const duration = useDuration();
@@ -49,13 +91,6 @@ const SiteIntervals = ({ site: id, period }: { site: string; period: string }) =
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
   const wanted = data.intervals.filter(({ state }) => (view ?? state) === state).toReversed();
-  const outagesIn = ({ from, to, state }: StateInterval) =>
-    data.outages.filter(
-      (one) =>
-        state === 'down' &&
-        Date.parse(one.from) < Date.parse(to) &&
-        Date.parse(from) < Date.parse(one.to ?? to),
-    );
   return (
     <Section title={data.name} isName actions={<Target {...data} />}>
       <Text fz={20} fw={600}>
@@ -84,15 +119,7 @@ const SiteIntervals = ({ site: id, period }: { site: string; period: string }) =
           [s('from'), ({ from }) => <Instant at={from} />],
           [s('to'), ({ to }) => <Instant at={to} />],
           [s('duration'), ({ from, to }) => duration(Date.parse(to) - Date.parse(from))],
-          [
-            s('cause'),
-            (interval) =>
-              outagesIn(interval).map(({ from, monitors, ticket }) => (
-                <div key={`${from} ${monitors}`}>
-                  {monitors.join(', ')} <TicketLink no={ticket} />
-                </div>
-              )),
-          ],
+          [s('cause'), (interval) => <Causes of={data} interval={interval} />],
         ]}
       />
       {wanted.length > shownIntervals ? (

@@ -20,7 +20,7 @@ import {
   useAvailabilityText,
   worstFirst,
 } from './parts.tsx';
-import { PlanMaintenance } from './plan-maintenance.tsx';
+import { Maintenance, PlanMaintenance } from './plan-maintenance.tsx';
 import { useLive } from './queries.ts';
 
 /** A day shows its worst state, and is unknown if more of it is unknown than up. */
@@ -55,7 +55,7 @@ export const SiteCard = ({ status }: { status: SiteStatus }) => {
   const instant = useInstant();
   const textOf = useAvailabilityText();
   const { can } = useMe();
-  const { site, name, state, days, monitors, outages, nextMaintenance: next } = status;
+  const { site, name, state, days, monitors, outages } = status;
   return (
     <Section title={name} isName actions={<StateBadge state={state} />}>
       <Incidents incidents={status.incidents} />
@@ -90,11 +90,7 @@ export const SiteCard = ({ status }: { status: SiteStatus }) => {
           />
         ))}
       </Group>
-      {next ? (
-        <Text size="xs" c="dimmed">
-          {s('nextMaintenance', { from: instant(next.from), to: instant(next.to) })}
-        </Text>
-      ) : null}
+      <Maintenance {...status} />
       {can('monitor.write') ? (
         <Group>
           <PlanMaintenance site={site} size="compact-xs" />
