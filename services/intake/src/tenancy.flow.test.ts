@@ -518,6 +518,7 @@ const open = [
   'GET /hooks/on-call/:token/:file',
   'POST /hooks/cti/:tenant/:id/:token',
   'POST /hooks/heartbeat/:token',
+  'POST /hooks/backup/:tenant/:site/:token',
 ];
 
 let world: World;

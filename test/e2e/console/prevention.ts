@@ -97,7 +97,7 @@ export const preventionJourneys = (its: Its): void => {
     await fillIn(moved, { 结束时间: `${day}T22:00` });
     await submit(moved);
     expect((await windows()).map((one) => Date.parse(one.to) - Date.parse(from))).toEqual([2 * 3_600_000]);
-    await page.getByText(/维护窗口.*22:00/).waitFor();
+    await page.getByText(/维护窗口.*20:00 至.*22:00/).waitFor();
     await submit(await openForm(page, '取消维护'));
     expect(await windows()).toEqual([]);
   });

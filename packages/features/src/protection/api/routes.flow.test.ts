@@ -372,7 +372,7 @@ test('an upgrade closes a patch deadline, but not one to a release without an SB
   await install('1.2.0', '2.0.0');
   expect([await atAcme(), commandsOf(ticket)]).toMatchObject([
     { verdict: 'unaffected', closure: 'upgraded' },
-    [{ name: 'cancel' }],
+    [{ name: 'updates', body: { text: expect.stringContaining('C-1') } }, { name: 'cancel' }],
   ]);
   await send('/v1/advisories', osv('D-1', { aliases: [] }));
   expect(await readBy('acme')).toEqual([['A-1', 'C-1'], 200]);
