@@ -92,14 +92,14 @@ export const preventionJourneys = (its: Its): void => {
     await open('tab=status');
     await page.getByRole('button', { name: '改期' }).waitFor();
     await inspectScreen('planned-maintenance', page);
-    const windows = async () => (await aside.store.registers.get(scope, 'sites', site.id)).maintenance.extra;
+    const windows = async () => (await aside.store.registers.get(scope, 'sites', site.id)).maintenance?.extra;
     const moved = await openForm(page, '改期');
     await fillIn(moved, { 结束时间: `${day}T22:00` });
     await submit(moved);
     expect((await windows()).map((one) => Date.parse(one.to) - Date.parse(from))).toEqual([2 * 3_600_000]);
     await page.getByText(/维护窗口.*20:00 至.*22:00/).waitFor();
     await submit(await openForm(page, '取消维护'));
-    expect(await windows()).toEqual([]);
+    expect(await windows()).toBeUndefined();
   });
 
   test('prevention: a lead declares the failure of a removed monitor a false alarm', async () => {

@@ -5,13 +5,12 @@ import { type BusinessHours, businessHours } from '@perennial/domain/calendar/ho
 import type { ScheduledResult } from '@perennial/domain/probe/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '../../store.ts';
-import { monitoringRequestId } from '../../ticket/notices/table.ts';
 import { type Found, judge } from '../rules/judge.ts';
 
 export const monitorScope = (tenant: string): Scope => ({
   tenant,
   actor: systemActor,
-  requestId: monitoringRequestId,
+  requestId: 'monitoring',
 });
 
 export const checkIdOf = (monitor: string): string => `monitor/${monitor}`;

@@ -2,6 +2,7 @@
 
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { UseCaseDeps } from '../../deps.ts';
+import { outageReviewPrefix } from '../../ticket/notices/table.ts';
 import type { Review } from '../queries/reviews.ts';
 import { planOutages } from '../rules/outages.ts';
 import { contractIn } from '../rules/target.ts';
@@ -15,7 +16,8 @@ export const reviewSite = async (
   { tenant, site: id, from }: Review,
 ): Promise<number | undefined> => {
   const { store } = deps;
-  const [scope, now] = [monitorScope(tenant), deps.now()];
+  const now = deps.now();
+  const scope = { ...monitorScope(tenant), requestId: `${outageReviewPrefix}${now}` };
   const [site, listed, known] = await Promise.all([
     store.registers.get(scope, 'sites', id),
     store.monitors.list(tenant, [id]),

@@ -20,8 +20,8 @@ type Row = NoticeTable[EventKind];
 
 const maxPoorRating = 2;
 
-/** The request id of what monitoring writes on an outage's ticket. */
-export const monitoringRequestId = 'monitoring';
+/** Begins the request id of what monitoring writes on an outage's ticket. */
+export const outageReviewPrefix = 'outage-review/';
 
 /** Steps that need nothing of the customer and carry no message. */
 const bookkeeping: readonly EventKind[] = [
@@ -49,7 +49,7 @@ const feedbackRow = ({ kind, data: { rating, note } }: TicketEvent): Row => {
 };
 
 const isOfOutage = ({ actor, requestId }: TicketEvent): boolean =>
-  actor.kind === 'system' && requestId === monitoringRequestId;
+  actor.kind === 'system' && requestId?.startsWith(outageReviewPrefix) === true;
 
 /** A finding that occurs again, and an outage's recovery, reach those who work on its ticket. */
 const recurrenceRow = (event: TicketEvent, { run, type, assignee }: TicketRecord): Row => {
