@@ -1,5 +1,7 @@
 /** The console's wording of the errors and findings that name a command, a flag or an API path. */
 export const consoleVariants = {
+  'audit.restoreUnacknowledged':
+    'The audit log is not being signed, because the store was restored from an older backup. Ask a security administrator to acknowledge the restore.',
   'approval.gateOfChange': 'Request it and start it on the change.',
   'approval.gateOfEntitlement': 'It is requested when a ticket needs more entitlement than is left.',
   'approval.gateOfFix': 'It is requested when a fix is proposed.',

@@ -2,6 +2,7 @@ import type { consoleVariants as en } from '../en/console-variants.ts';
 import type { Translation } from '../translate.ts';
 
 export const consoleVariants = {
+  'audit.restoreUnacknowledged': '数据库已从较早的备份恢复，审计日志暂停签名。请联系安全管理员登记此次恢复。',
   'approval.gateOfChange': '请在变更上发起并执行。',
   'approval.gateOfEntitlement': '该审批在工单所需额度不足时发起。',
   'approval.gateOfFix': '该审批在提交修复方案时发起。',
