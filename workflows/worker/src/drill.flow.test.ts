@@ -142,6 +142,8 @@ describe.skipIf(!canRunBackupSite())('a drill', { timeout: 120_000 }, () => {
   });
 
   test('of a damaged backup fails, cleans up and opens a ticket', async () => {
+    // No relay runs here, so the ticket of an earlier drill has no workflow that could take this one.
+    await store.tickets.dropOpen(scope.tenant);
     await pg.damage();
     const drill = await aDrill();
     await drill.sign();
