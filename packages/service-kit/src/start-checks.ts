@@ -63,13 +63,18 @@ type WatchedStore = {
   abortAbandoned(): Promise<number>;
 };
 
-/** What every process does for a store that it shares with others, which may be newer or may die. */
-export const watchStore = (logger: Logger, store: WatchedStore): void => {
+/**
+ * What every process does for a store that it shares with others, which may be newer or may die. `unlocks`: it also aborts
+ * the transactions of dead processes, which intake and the worker do for all.
+ */
+export const watchStore = (logger: Logger, store: WatchedStore, { unlocks = false } = {}): void => {
   const unlock = async (): Promise<void> => {
     const count = await store.abortAbandoned();
     if (count > 0) logger.warn({ count }, 'aborted the transactions of a dead or frozen process');
   };
-  void keepChecking(logger, store.checkFormat, 5_000);
-  void keepChecking(logger, store.followMasterKey, 5_000, 0);
-  void keepChecking(logger, unlock, 5_000);
+  // Together, so that they share one read.
+  const follow = async (): Promise<void> =>
+    void (await Promise.all([store.checkFormat(), store.followMasterKey()]));
+  void keepChecking(logger, follow, 5_000, 0);
+  if (unlocks) void keepChecking(logger, unlock, 5_000);
 };

@@ -70,6 +70,7 @@ import type { SiteUpgradeRepository } from './site-upgrade/port.ts';
 import type { SourceUploadRepository } from './source-upload/port.ts';
 import type { StartOutbox } from './start/port.ts';
 import type { TicketRepository } from './ticket/port.ts';
+import type { TicketDeps } from './ticket/ticket-deps.ts';
 import type { TicketImportRepository } from './ticket-import/port.ts';
 import type { UpgradeRepository } from './upgrade/port.ts';
 import type { WatchdogRepository } from './watchdog/port.ts';
@@ -273,4 +274,6 @@ export type StoreOptions = {
   masterKey?: MasterKey;
   /** Where issued numbers are remembered outside the store. Default: in memory only. */
   numbers?: NumberGuardOptions;
+  /** For a process that can write a ticket's notifications itself. */
+  deliveriesOf?: TicketDeps['deliveriesOf'];
 };

@@ -22,6 +22,7 @@ import { guard } from '@perennial/service-kit/may-guard';
 import { limitAddresses, limitCallers, limitRefused } from '@perennial/service-kit/rate-limit';
 import { refusalNotes } from '@perennial/service-kit/refusals';
 import { provideVersions } from '@perennial/service-kit/versions';
+import { withReferenceData } from '@perennial/store/reference/unit';
 import { optionalReasons } from './optional-reasons.ts';
 import { demoPageRoute, pageRoutes } from './pages/routes.ts';
 import { widgetRoutes } from './pages/widget.ts';
@@ -46,6 +47,9 @@ export type IntakeOptions = IntakeDeps & {
 
 /** A plan that spells out 2,000 tables has megabytes. */
 const planPaths = ['/v1/migrations', '/v1/migrations/check', '/edit-plan', '/reload'];
+
+/** The busy routes, which read reference data from the cache. None of them waits for somebody else to change it. */
+const cachingPaths = ['tickets', 'inbox', 'search', 'customers', 'me'];
 
 export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOptions): App => {
   const { store, logger, now, urls } = deps;
@@ -107,6 +111,7 @@ export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOption
       now,
     });
   const limited = limitCallers();
+  for (const path of cachingPaths) app.use(`/v1/${path}/*`, (_, next) => withReferenceData(next));
   app.use('/v1/*', knownFrom(identity?.origins ?? []), limited);
   // Only Temporal UI's origin may decode payloads with a cookie, and it may use the cookie for nothing else.
   app.use('/codec/*', knownFrom(temporalUiOrigins(deps.urls)), limited);

@@ -16,7 +16,9 @@ import { runCommander } from '@perennial/features/recovery/run-commander';
 import { sendOnce } from '@perennial/features/recovery/send-once';
 import { runWatchdog } from '@perennial/features/recovery/watchdog/watchdog';
 import { intakeWork } from '@perennial/features/registry/intake';
+import type { Store } from '@perennial/features/store';
 import { ticketCommander } from '@perennial/features/ticket/actions/commander';
+import { deliveryWriter } from '@perennial/features/ticket/notices/expand';
 import { runKfSync } from '@perennial/features/wecom/actions/kf-sync';
 import { openPrinter } from '@perennial/report-layout/page/printer';
 import { createLogger } from '@perennial/service-kit/logger';
@@ -45,7 +47,6 @@ import { testSite, tryCheck } from '@perennial/temporal/try-check';
 import { listWorkers } from '@perennial/temporal/workers';
 import { createIntake, type IntakeOptions } from './app.ts';
 import { readSettings } from './env.ts';
-import { runJobRelay } from './relay/jobs.ts';
 import { runRelay } from './relay/relay.ts';
 import { startRow } from './relay/start-row.ts';
 import { temporalCheck } from './temporal-check.ts';
@@ -59,9 +60,13 @@ const logger = createLogger('intake', env.LOG_LEVEL);
 await startTracing('intake', env, logger);
 const { anchors, mirror, close: closeAnchors } = await openAnchors(env, logger);
 const master = serviceKeyRing(env);
-const store = openStore({
+const store: Store = openStore({
   uri: env.MONGODB_URI,
   masterKey: master,
+  deliveriesOf: deliveryWriter(
+    () => ({ store, master, now: Date.now, intakeUrl: env.INTAKE_URL, consoleUrl: env.CONSOLE_URL }),
+    logger,
+  ),
   numbers: {
     anchors: env.AUDIT_ANCHORS,
     mirror,
@@ -82,24 +87,18 @@ await checkAtStart(logger, {
   MongoDB: store.checkSetUp,
   Temporal: () => checkNamespace({ connection, namespace }),
 });
-watchStore(logger, store);
+watchStore(logger, store, { unlocks: true });
 const relay = runRelay({
-  starts: store.starts,
-  queues: store.queues,
-  start: startRow(client, env.INTAKE_URL, { heartbeatMs: env.MIGRATION_HEARTBEAT_MS, displayOf }),
-  isTransient,
-  now: Date.now,
-  logger,
-});
-const jobRelay = runJobRelay({
   store,
-  start: (kind, job) => startJob(client, kind, job),
+  start: startRow(client, env.INTAKE_URL, { heartbeatMs: env.MIGRATION_HEARTBEAT_MS, displayOf }),
+  startJob: (kind, job) => startJob(client, kind, job),
+  isTransient,
   now: Date.now,
   logger,
 });
 const indexer = poll({
   work: () => store.search.indexIfDue(),
-  wakeUps: store.queues.wakeUps('searchQueue'),
+  wakeUps: store.queues.wakeUps('jobs'),
   batchMs: 500,
   intervalMs: 500,
   onError: (err) => logger.warn({ err }, 'failed to update the search index; will retry'),
@@ -222,7 +221,6 @@ serve({
     kfSync.stop,
     inbound.stop,
     relay.stop,
-    jobRelay.stop,
     indexer.stop,
     async () => sealer?.stop(),
     () => connection.close(),

@@ -72,14 +72,14 @@ test('one trace leads from a request to its mail, and holds nothing that a user 
   expect(opened.status).toBe(201);
   const request = ['POST /v1/*', 'POST /v1/tickets'];
   await reaches(opened.trace, ...request, 'relay', 'workflow ticket start');
-  await reaches(opened.trace, ...request, 'expand event', 'deliver email');
+  await reaches(opened.trace, ...request, 'deliver email');
 
   const updates = `${intake}/v1/tickets/${opened.body.no}/updates`;
   const replied = await call('POST', updates, { text: 'Please call 13800138000' });
   expect(replied.status).toBeLessThan(300);
   expect(replied.trace).not.toBe(opened.trace);
   await reaches(replied.trace, 'POST /v1/tickets/:no/updates', 'workflow ticket update updates');
-  await reaches(replied.trace, 'POST /v1/tickets/:no/updates', 'expand event', 'deliver email');
+  await reaches(replied.trace, 'POST /v1/tickets/:no/updates', 'deliver email');
   expect(filesIn('mail')).toContain('traced@acme.example');
   expect(filesIn('log')).toContain(`"trace_id":"${replied.trace}"`);
 
@@ -103,7 +103,7 @@ test('tickets that share a transaction each keep their own trace', async () => {
   const opened = await Promise.all(Array.from({ length: 4 }, () => openTicket(stack.ready.intake)));
   for (const { trace } of opened) {
     await reaches(trace, 'POST /v1/tickets', 'relay', 'workflow ticket start');
-    await reaches(trace, 'POST /v1/tickets', 'expand event', 'deliver email');
+    await reaches(trace, 'POST /v1/tickets', 'deliver email');
   }
 });
 

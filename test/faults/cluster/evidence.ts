@@ -23,8 +23,7 @@ const isSettled = async (db: Db, breaches: number): Promise<boolean> => {
   const count = (name: string, filter: object) => db.collection(name).countDocuments(filter);
   const pending = [
     breaches - (await count('events', { 'event.kind': 'clock-breached' })),
-    await count('starts', {}),
-    await count('notices', {}),
+    await count('jobs', { kind: { $in: ['start', 'notice'] } }),
     await count('deliveries', { state: 'queued', channel: { $in: ['webhook', 'email'] } }),
     await count('audit', { unsealed: { $exists: true } }),
   ];

@@ -3,7 +3,7 @@
 import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { customerRow, personRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { type JobRelayDeps, relayJobsOnce } from '@perennial/intake/relay/jobs';
+import { type RelayDeps, relayOnce } from '@perennial/intake/relay/relay';
 import { createLogger } from '@perennial/service-kit/logger';
 import { jobWorkflowId } from '@perennial/temporal/ids';
 import { startJob } from '@perennial/temporal/start-job';
@@ -24,12 +24,14 @@ beforeAll(async () => {
 });
 afterAll(() => world.stop());
 
-const relay = (over: Partial<JobRelayDeps> = {}): Promise<number> =>
-  relayJobsOnce({
+const relay = (over: Partial<RelayDeps> = {}): Promise<number> =>
+  relayOnce({
     store: world.store,
     now: Date.now,
     logger: createLogger('test', 'silent'),
-    start: (kind, job) => startJob(world.temporal.client, kind, job, world.queues.flow),
+    isTransient: () => false,
+    start: async () => {},
+    startJob: (kind, job) => startJob(world.temporal.client, kind, job, world.queues.flow),
     ...over,
   });
 const deliveries = async (event: string) =>
@@ -47,7 +49,7 @@ test('an erasure that was queued while Temporal was down runs afterwards, and it
   await store.identity.links.create(scope, link, { reason: 'joins' });
   await store.erasures.ask(scope, 'p7', 'asked by letter');
   await store.erasures.confirm(scopeOf('bob'), 'p7');
-  expect(await relay({ start: () => Promise.reject(new Error('Temporal is down')) })).toBe(1);
+  expect(await relay({ startJob: () => Promise.reject(new Error('Temporal is down')) })).toBe(1);
   expect(await relay({ now: () => Date.now() + 31_000 })).toBe(1);
 
   const handle = temporal.client.workflow.getHandle(jobWorkflowId('erasure', { tenant, id: 'p7' }));

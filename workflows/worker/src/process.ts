@@ -51,7 +51,7 @@ export const runProcess = async (
     },
   });
   await checkAtStart(logger, { MongoDB: store.checkSetUp });
-  watchStore(logger, store);
+  watchStore(logger, store, { unlocks: name === 'worker' });
   const anchors = name === 'worker' ? sealerAnchors(env.AUDIT_SEALER, outside.anchors) : undefined;
   const sealer = anchors === undefined ? undefined : runSealer({ ...store, store, master, anchors, logger });
   const { namespace, ...connectionOptions } = temporalOptions();

@@ -7,7 +7,7 @@ import { termsFor } from '@perennial/domain/contract/terms';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { amendCalendar } from '@perennial/features/calendar/actions/amend-calendar';
 import type { Store } from '@perennial/features/store';
-import { type JobRelayDeps, runJobRelay } from '@perennial/intake/relay/jobs';
+import { runRelay } from '@perennial/intake/relay/relay';
 import { createLogger } from '@perennial/service-kit/logger';
 import type { Temporal } from '@perennial/temporal/connect';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
@@ -101,9 +101,16 @@ test('a shorter day moves the due of running tickets once, with old due, new due
     contracts: [2],
   });
   const logger = createLogger('runner', 'silent');
-  const start: JobRelayDeps['start'] = (kind, job) => startJob(temporal.client, kind, job, queues.flow);
+  const deps = {
+    store,
+    start: async () => {},
+    startJob: (kind, job) => startJob(temporal.client, kind, job, queues.flow),
+    isTransient: () => false,
+    now: Date.now,
+    logger,
+  };
   // Two intakes at once.
-  const runners = [1, 2].map(() => runJobRelay({ store, start, now: Date.now, logger }, 50));
+  const runners = [1, 2].map(() => runRelay(deps, 50));
   await vi.waitFor(
     async () => expect(await store.runs.get(lead, run?.id ?? '')).toMatchObject({ state: 'done', done: 1 }),
     { timeout: 30_000, interval: 100 },

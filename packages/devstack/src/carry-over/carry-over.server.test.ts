@@ -60,7 +60,7 @@ test('a wrong key and a kill halfway lose nothing, and the next start completes 
     const store = openStore({ uri: localStoreUri(port), masterKey });
     const key = await store.seals.key('north', masterKey);
     await store.seals.seal('north', key, { holder: 'test', leaseMs: 1_000 });
-    return store.seals.sign('north', key).finally(() => store.close());
+    return store.seals.checkpoint('north').finally(() => store.close());
   });
 
   const wrongKey = { ...place, env: { PERENNIAL_MASTER_KEY: Buffer.alloc(32).toString('base64') } };

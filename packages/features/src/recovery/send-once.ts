@@ -9,14 +9,15 @@ const mayBeStalled = (e: unknown): boolean =>
   (['flow.unavailable', 'flow.notStarted', 'ticket.archived'].includes(e.code) ||
     ['state.over', 'state.closed'].includes(e.details.errors?.[0]?.code ?? ''));
 
-/** Sends a command unless the store already has its result. The watchdog examines a workflow that does not take it. */
-export const sendOnce = async <T>(
-  { appliedCommands, watchdog }: CommandStore,
+type Send = <T>(
+  store: CommandStore,
   workflowId: string,
   commandId: string,
   send: () => Promise<T>,
-): Promise<T | undefined> => {
-  if (await appliedCommands.has(workflowId, commandId)) return undefined;
+) => Promise<T | undefined>;
+
+/** The watchdog examines a workflow that does not take the command. */
+export const sendWatched: Send = async ({ watchdog }, workflowId, _commandId, send) => {
   try {
     return await send();
   } catch (e) {
@@ -24,3 +25,9 @@ export const sendOnce = async <T>(
     throw e;
   }
 };
+
+/** The same, unless the store already has the command's result. */
+export const sendOnce: Send = async (store, workflowId, commandId, send) =>
+  (await store.appliedCommands.has(workflowId, commandId))
+    ? undefined
+    : sendWatched(store, workflowId, commandId, send);

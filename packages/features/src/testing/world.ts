@@ -7,7 +7,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { createIntake } from '@perennial/intake/app';
 import type { App, Check } from '@perennial/service-kit/app';
 import { createLogger } from '@perennial/service-kit/logger';
-import type { AuditGrantDraft } from '@perennial/store/ports';
+import type { AuditGrantDraft, StoreOptions } from '@perennial/store/ports';
 import { checkResponses } from '@perennial/testkit/api/check-responses';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import type { IntakeDeps } from '../api-deps.ts';
@@ -68,6 +68,8 @@ export type World = {
   store: Store;
   clock: { now: number };
   secrets: Record<Caller, string>;
+  /** With `write`, a ticket's transaction holds its deliveries, as in intake. Without it, jobs do, as in the worker. */
+  letters: { write?: StoreOptions['deliveriesOf'] };
   /** Every command that reached the workflow side. */
   given: Given[];
   /** What the workflow side answers next; by default the stored record. */
@@ -107,7 +109,13 @@ export const openWorld = async (
 ): Promise<World> => {
   const clock = { now: morning };
   const now = () => clock.now;
-  const store = openStore({ uri, now, masterKey: randomBytes(32) });
+  const letters: World['letters'] = {};
+  const store = openStore({
+    uri,
+    now,
+    masterKey: randomBytes(32),
+    deliveriesOf: async (notices) => letters.write?.(notices),
+  });
   await store.ensureIndexes();
   for (const tenant of ['north', 'south']) await seedTenant(store, tenant);
   const secrets = await keysFor(store, morning);
@@ -174,6 +182,7 @@ export const openWorld = async (
     app,
     uri,
     store,
+    letters,
     clock,
     secrets,
     given,

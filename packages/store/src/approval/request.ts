@@ -1,12 +1,12 @@
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import type { ApprovalEvent, ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { traced } from '@perennial/domain/trace/context';
 import { appendAudit } from '../audit/append.ts';
 import { followApproval } from '../change/follow-approval.ts';
 import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
 import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../number/guard.ts';
+import { startJob, startJobs } from '../start/row.ts';
 import { requestKey } from '../ticket/open.ts';
 import { completeDraft } from './complete.ts';
 import type { ApprovalDraft, ApprovalOutcome, ApprovalRepository } from './port.ts';
@@ -61,19 +61,8 @@ export const requestApproval =
         session,
         entriesOf(record, [requested(record, scope)], { workflowId: record.workflow.id }),
       );
-      await rows.starts.insertOne(
-        {
-          _id: record.workflow.id,
-          tenant,
-          input: { kind: 'approval', record },
-          state: 'queued',
-          dueAt: now(),
-          attempts: 0,
-          createdAt: now(),
-          ...traced(),
-        },
-        { session },
-      );
+      const start = { id: record.workflow.id, tenant, input: { kind: 'approval', record }, dueAt: now() };
+      await startJobs(rows).insertOne(startJob(start), { session });
       if (key !== undefined && request)
         await rows.requests.insertOne(
           {

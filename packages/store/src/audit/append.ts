@@ -3,6 +3,7 @@ import { noReason } from '@perennial/domain/reason/optional';
 import type { Collections, Rows } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
+import { noteTenant } from '../reference/version.ts';
 import { checkVersions } from './check-versions.ts';
 import type { Entry } from './entry.ts';
 import { type Heads, headId, readHeads } from './heads.ts';
@@ -33,6 +34,7 @@ export const appendAudit = async (
   const written = entries.map((entry): Rows['audit'] => {
     const { reason, ...fields } = entry;
     const { tenant, stream, customer } = fields;
+    noteTenant(session, tenant);
     const head = heads.get(headId(entry)) ?? { seq: 0, hash: genesis };
     const seq = entry.seq ?? head.seq + 1;
     const personal: PersonalValue[] = [];

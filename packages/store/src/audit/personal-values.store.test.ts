@@ -25,7 +25,6 @@ const seals = () => world.store.seals;
 const seal = async () => {
   const key = await seals().key(tenant, master);
   await seals().seal(tenant, key, { holder: 'one', leaseMs: 0 });
-  await seals().sign(tenant, key);
   return key;
 };
 const stored = async (whose = tenant) =>

@@ -96,7 +96,7 @@ export const acknowledgeRestore = (
     if (!row || !restore)
       throw new Error(`the event of the restore of ${tenant} does not say what it should`);
     const { holder = 'restore', until = 0, epoch = 0 } = log ?? {};
-    const state = { holder, until, epoch, restored: number };
+    const state = { holder, until, epoch, restored: number, unsigned: true };
     await appendLeaves(rows, session, key, { tenant, log, found: [row] }, state);
     await recordSecurityEvent(
       rows,

@@ -40,15 +40,15 @@ export interface SealRepository {
   /** Tenants with events to seal or a tree to sign. */
   waiting(): Promise<string[]>;
   /**
-   * Appends up to 512 pending events to the log, in one transaction with the tiles and tree size. Does nothing while
-   * another holder has the lease.
+   * Appends up to 512 pending events to the log, in one transaction with the tiles, the tree size and a checkpoint. Does
+   * nothing while another holder has the lease.
    */
   seal(
     tenant: string,
     key: SealKey,
     by: { holder: string; leaseMs: number },
-  ): Promise<{ sealed: number; held: boolean }>;
-  /** Signs the tree as it is stored; a tree that is signed already keeps its checkpoint. A retired key signs nothing. */
+  ): Promise<{ sealed: number; held: boolean; note?: string }>;
+  /** Signs a tree that a restore or a rotation has left unsigned. A retired key signs nothing. */
   sign(tenant: string, key: SealKey): Promise<string | undefined>;
   /** The newest checkpoint, as a note. */
   checkpoint(tenant: string): Promise<string | undefined>;

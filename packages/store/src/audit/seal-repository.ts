@@ -20,22 +20,22 @@ const readSavedCheckpoint = ({ verifier }: SealKey, note: string): Checkpoint =>
   throw invalidField('/checkpoint', 'signature', message);
 };
 
+const pageSize = 32;
+
 export const sealRepository = (context: StoreContext): SealRepository => {
   const { rows } = context;
-  /** Skips through the index by tenant, so that one tenant's backlog cannot hide another's. */
-  const firstAfter = async (marker: string) =>
-    (
-      await rows.audit
-        .find({ unsealed: { $gte: marker } })
-        .sort({ unsealed: 1 })
-        .limit(1)
-        .toArray()
-    )[0]?.unsealed;
-  const oldest = async (): Promise<string[]> => {
-    const found: string[] = [];
-    for (let at = await firstAfter(''); at !== undefined; at = await firstAfter(ofTenant(tenantOf(at)).$lt))
-      found.push(at);
-    return found;
+  /** Each tenant's oldest marker. Skips through the index, so that one tenant's backlog cannot hide another's. */
+  const oldest = async (from = ''): Promise<string[]> => {
+    const page = await rows.audit
+      .find({ unsealed: { $gte: from } })
+      .sort({ unsealed: 1 })
+      .limit(pageSize)
+      .project<{ unsealed: string }>({ _id: 0, unsealed: 1 })
+      .map(({ unsealed }) => unsealed)
+      .toArray();
+    const firsts = [...Map.groupBy(page, tenantOf).values()].flatMap(([first]) => first ?? []);
+    const last = page[pageSize - 1];
+    return last === undefined ? firsts : [...firsts, ...(await oldest(ofTenant(tenantOf(last)).$lt))];
   };
   const notes = async (tenant: string, order: 1 | -1, limit: number): Promise<string[]> => {
     const found = await rows.audit

@@ -23,7 +23,7 @@ const seals = () => world.store.seals;
 const sealAll = async (tenant: string, key: SealKey, holder = 'one') => {
   for (let turn = await seals().seal(tenant, key, { holder, leaseMs: 0 }); turn.sealed > 0;)
     turn = await seals().seal(tenant, key, { holder, leaseMs: 0 });
-  return seals().sign(tenant, key);
+  return seals().checkpoint(tenant);
 };
 const read = (note: string, key: SealKey) => {
   const checkpoint = parseCheckpoint(openNote(note, key.verifier) ?? '');
@@ -108,7 +108,8 @@ test('a log over several tiles, grown in uneven steps, is one tree', async () =>
   expect((await world.rows.tiles.find({ tenant }).toArray()).map((t) => t.entries.length)).toEqual([
     256, 256, 256, 89,
   ]);
-  expect(await seals().checkpoints(tenant)).toHaveLength(4);
+  // One for each batch; the largest step takes two.
+  expect(await seals().checkpoints(tenant)).toHaveLength(5);
   await expectNoFork(tenant, key);
 });
 
@@ -133,6 +134,7 @@ test('while a lease runs, others wait; afterwards the next one holds the next ep
   expect(await seals().seal(tenant, key, { holder: 'one', leaseMs: 3_000 })).toEqual({
     sealed: 1,
     held: false,
+    note: expect.any(String),
   });
   await world.write(tenant, ['a']);
   expect(await seals().seal(tenant, key, { holder: 'two', leaseMs: 3_000 })).toEqual({
@@ -143,6 +145,7 @@ test('while a lease runs, others wait; afterwards the next one holds the next ep
   expect(await seals().seal(tenant, key, { holder: 'two', leaseMs: 3_000 })).toEqual({
     sealed: 1,
     held: false,
+    note: expect.any(String),
   });
   await world.write(tenant, ['a']);
   // The first sealer was only slow, but has lost its lease.
@@ -173,8 +176,8 @@ test('a sealer that dies after any of its writes leaves a log that the next one 
     if (survived) break;
     died += 1;
   }
-  // Sealing writes the log, tile and leaf indexes; signing writes the checkpoint and log.
-  expect(died).toBe(5);
+  // The log, the tile, and the leaf indexes with the checkpoint.
+  expect(died).toBe(3);
 });
 
 test('an event of a record that belongs to no single customer verifies, before and after sealing', async () => {

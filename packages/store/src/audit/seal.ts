@@ -1,6 +1,6 @@
 /**
  * Appends events to a tenant's log. Each batch reads and writes the log's row in one transaction, so concurrent or
- * stale sealers cannot assign a leaf index twice. Checkpoints are signed only over a stored tree.
+ * stale sealers cannot assign a leaf index twice. A checkpoint is stored with its tree, and leaves only after the commit.
  */
 
 import { checkpointText } from '@perennial/domain/audit/checkpoint';
@@ -29,14 +29,38 @@ export const frontierIn = (log: Pick<LogRow, 'size' | 'peaks'> | null) =>
 
 type Unplaced = Pick<Rows['audit'], '_id' | 'hash' | 'customer'>;
 
-/** Appends the events as leaves and writes `state`. `log` must have been read in the same transaction. */
+/** Returns false if the key has been retired. It writes, so that it conflicts with a rotation. */
+const claimKey = async (
+  rows: Collections,
+  session: Session,
+  { verifier }: SealKey,
+  { tenant, size }: { tenant: string; size: number },
+): Promise<boolean> => {
+  const filter = { _id: tenant, publicKey: Buffer.from(verifier.key).toString('base64') };
+  return (
+    (await rows.sealKeys.updateOne(filter, { $set: { signedSize: size } }, { session })).matchedCount > 0
+  );
+};
+
+const checkpointOf = (key: SealKey, log: Pick<LogRow, 'size' | 'peaks' | 'restored'>): string => {
+  const { size, restored } = log;
+  const root = frontierRoot(frontierIn(log));
+  return key.sign(
+    checkpointText({ origin: key.verifier.name, size, root, ...(restored ? { restored } : {}) }),
+  );
+};
+
+/**
+ * Appends the events as leaves and writes `state`. `log` must have been read in the same transaction. Returns the new
+ * checkpoint, unless `state` leaves the log unsigned.
+ */
 export const appendLeaves = async (
   rows: Collections,
   session: Session,
   key: SealKey,
   { tenant, log, found }: { tenant: string; log: LogRow | null; found: readonly Unplaced[] },
-  state: Pick<LogRow, 'holder' | 'until' | 'epoch' | 'restored'>,
-): Promise<void> => {
+  state: Pick<LogRow, 'holder' | 'until' | 'epoch' | 'restored' | 'unsigned'>,
+): Promise<string | undefined> => {
   // Uses the writer's hash, so that verification detects an event altered before sealing.
   const entries = found.map(({ _id, hash, customer }) => ({ id: _id, event: hash, tag: key.tag(customer) }));
   const before = frontierIn(log);
@@ -53,7 +77,9 @@ export const appendLeaves = async (
     entries.map(({ event, tag }) => leafHash(leafText({ event, tag }))),
   );
   const peaks = after.peaks.map((p) => Buffer.from(p).toString('hex'));
-  const next = { ...state, size: after.size, peaks, unsigned: true };
+  const next = { ...state, size: after.size, peaks };
+  const note = state.unsigned ? undefined : checkpointOf(key, { ...log, ...next });
+  const checkpoint = note && { signed: placeOf(tenant, after.size), note };
   if (log) await rows.logs.updateOne({ _id: tenant }, { $set: next }, { session });
   else await rows.logs.insertOne({ _id: tenant, ...next }, { session });
   for (const { _id, ...tile } of fillTiles(tenant, before.size, entries, last ?? undefined))
@@ -63,11 +89,15 @@ export const appendLeaves = async (
     found.map(({ _id }, i) => ({
       updateOne: {
         filter: { _id },
-        update: { $unset: { unsealed: 1 }, $set: { place: placeOf(tenant, before.size + i) } },
+        update: {
+          $unset: { unsealed: 1 },
+          $set: { place: placeOf(tenant, before.size + i), ...(i === found.length - 1 && checkpoint) },
+        },
       },
     })),
     { session },
   );
+  return note;
 };
 
 export const sealEvents = async (
@@ -83,21 +113,15 @@ export const sealEvents = async (
       .find({ unsealed: ofTenant(tenant) }, { session })
       .sort({ unsealed: 1 })
       .limit(batch)
+      .project<Unplaced>({ hash: 1, customer: 1 })
       .toArray();
     if (found.length === 0) return { sealed: 0, held: false };
+    const size = (log?.size ?? 0) + found.length;
+    const unsigned = !(await claimKey(rows, session, key, { tenant, size }));
     const epoch = (log?.epoch ?? 0) + (log?.holder === holder ? 0 : 1);
-    await appendLeaves(
-      rows,
-      session,
-      key,
-      { tenant, log, found },
-      {
-        holder,
-        until: now() + leaseMs,
-        epoch,
-      },
-    );
-    return { sealed: found.length, held: false };
+    const state = { holder, until: now() + leaseMs, epoch, unsigned };
+    const note = await appendLeaves(rows, session, key, { tenant, log, found }, state);
+    return { sealed: found.length, held: false, ...(note && { note }) };
   });
 
 export const signTree = async (
@@ -107,23 +131,12 @@ export const signTree = async (
 ): Promise<string | undefined> =>
   transact(async (session) => {
     const log = await rows.logs.findOne({ _id: tenant }, { session });
-    if (!log?.unsigned) return;
-    const publicKey = Buffer.from(key.verifier.key).toString('base64');
-    const current = await rows.sealKeys.updateOne(
-      { _id: tenant, publicKey },
-      { $set: { signedSize: log.size } },
-      { session },
-    );
-    if (current.matchedCount === 0) return;
+    if (!log?.unsigned || !(await claimKey(rows, session, key, { tenant, size: log.size }))) return;
     const index = Math.floor((log.size - 1) / tileWidth);
     const tile = await rows.tiles.findOne({ _id: tileId(tenant, index) }, { session });
     const last = tile?.entries.at(-1);
     if (!last) throw new Error(`the log of ${tenant} has ${log.size} leaves and no last tile`);
-    const { size, restored } = log;
-    const root = frontierRoot(frontierIn(log));
-    const note = key.sign(
-      checkpointText({ origin: key.verifier.name, size, root, ...(restored ? { restored } : {}) }),
-    );
+    const note = checkpointOf(key, log);
     const written = await rows.audit.updateOne(
       { _id: last.id },
       { $set: { signed: placeOf(tenant, log.size), note } },

@@ -36,7 +36,7 @@ const openTicket = async (): Promise<void> => {
 const seal = async (): Promise<string | undefined> => {
   const key = await store.seals.key(tenant, masterKey);
   await store.seals.seal(tenant, key, { holder: 'test', leaseMs: 0 });
-  return store.seals.sign(tenant, key);
+  return store.seals.checkpoint(tenant);
 };
 const aKey = (name: string) => store.keys.create(adm, { role: 'agent', name, expiresAt: now });
 

@@ -12,6 +12,8 @@ import { appendAudit } from '../audit/append.ts';
 import { type Entry, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { textUpdate } from '../core/text-update.ts';
+import { cached } from '../reference/cache.ts';
+import { noteReferenceChange } from '../reference/version.ts';
 import { changesOf } from '../register/changes-of.ts';
 import { masterKeyNeeded } from '../secret/key-ring.ts';
 import type { Binding, Wrapper } from '../secret/wrap.ts';
@@ -82,6 +84,7 @@ export const channelRepository = (
           ...(old?.cursor !== undefined && { cursor: old.cursor }),
         };
         await rows.channels.replaceOne({ _id }, row, { session, upsert: true, ignoreUndefined: true });
+        noteReferenceChange(rows.referenceVersions, session);
         const action = old ? 'channel.updated' : 'channel.created';
         await appendAudit(rows, session, [audited(scope, action, channel, old?.channel, channel, reason)]);
         return configOf(row);
@@ -93,6 +96,7 @@ export const channelRepository = (
         const row = await rows.channels.findOne({ _id: rowId({ tenant: scope.tenant, id }) }, { session });
         if (!row) return undefined;
         await rows.channels.deleteOne({ _id: row._id }, { session });
+        noteReferenceChange(rows.referenceVersions, session);
         await appendAudit(rows, session, [
           audited(scope, 'channel.deleted', row.channel, row.channel, undefined, reason),
         ]);
@@ -104,7 +108,9 @@ export const channelRepository = (
         'channel.kind': { $in: [kind].flat() },
         'channel.enabled': true,
       };
-      return (await rows.channels.find(filter).sort({ _id: 1 }).toArray()).map((row) => configOf<K>(row));
+      const read = async () =>
+        (await rows.channels.find(filter).sort({ _id: 1 }).toArray()).map((row) => configOf<K>(row));
+      return tenant === undefined ? read() : cached(rows, tenant, `channels/${kind}`, read);
     },
     async open<K extends ChannelKind>(ref: ChannelRef, kind?: K) {
       const row = await rows.channels.findOne({ _id: rowId(ref), tenant: ref.tenant });

@@ -5,12 +5,12 @@ import { contractsAtSites } from '@perennial/domain/contract/sites';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt, includes } from '@perennial/domain/time/dates';
-import { sharedRead } from '../core/batch.ts';
 import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { cachedById } from '../core/lru-cache.ts';
 import { reach } from '../core/reach.ts';
 import type { ContractRepository } from '../ports.ts';
+import { cached } from '../reference/cache.ts';
 import { effectiveAt, endOf, newestAt, startOf, withTermOf } from './effective.ts';
 import { siteCoverOf } from './site-cover.ts';
 import { contractKey, newestContract, sameContract, writeContract } from './write.ts';
@@ -35,23 +35,22 @@ const visible = (scope: Scope, row: ContractRow | null | undefined): ContractRow
   row && isReadable(scope, row.contract) ? row : undefined;
 
 export const contractRepository = ({ rows, transact, now }: StoreContext): ContractRepository => {
-  const newest = async ({ tenant }: Scope, id: string) =>
-    (await rows.contracts.find({ tenant, id }).sort({ version: -1, _id: -1 }).limit(1).toArray())[0];
+  /** Default: the newest version. */
+  const find = (tenant: string, id: string, version: number | undefined): Promise<ContractRow | null> =>
+    version === undefined
+      ? rows.contracts.findOne({ tenant, id }, { sort: { version: -1, _id: -1 } })
+      : rows.contracts.findOne({ _id: contractKey(tenant, id, version) });
   const read = async (scope: Scope, id: string, version: number | undefined) =>
-    visible(
-      scope,
-      version === undefined
-        ? await newest(scope, id)
-        : await rows.contracts.findOne({ _id: contractKey(scope.tenant, id, version) }),
-    );
+    visible(scope, await find(scope.tenant, id, version));
   /** Versions without their text, which is long: a ticket is opened for every few of these questions. */
-  const headsOf = sharedRead((of: { tenant: string; customer: string } | { tenant: string; id: string }) =>
-    rows.contracts
-      .find(of)
-      .project<Head>({ id: 1, version: 1, effectiveFrom: 1, createdAt: 1 })
-      .sort({ id: 1, version: 1, _id: 1 })
-      .toArray(),
-  );
+  const headsOf = (of: { tenant: string } & ({ customer: string } | { id: string })): Promise<Head[]> =>
+    cached(rows, of.tenant, `contracts/${JSON.stringify(of)}`, () =>
+      rows.contracts
+        .find(of)
+        .project<Head>({ id: 1, version: 1, effectiveFrom: 1, createdAt: 1 })
+        .sort({ id: 1, version: 1, _id: 1 })
+        .toArray(),
+    );
   const kept = cachedById<Contract>(200, async (ids) =>
     (await rows.contracts.find({ _id: { $in: ids } }).toArray()).map((r) => [r._id, r.contract]),
   );
@@ -85,7 +84,13 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
         return (await writeContract(rows, session, scope, next, old, now())).contract;
       }),
     async get(scope, id, version) {
-      return (await read(scope, id, version))?.contract;
+      const contract = await cached(
+        rows,
+        scope.tenant,
+        `contracts/${id}/${version}`,
+        async () => (await find(scope.tenant, id, version))?.contract,
+      );
+      return contract && isReadable(scope, contract) ? contract : undefined;
     },
     async list(scope) {
       const own = reach(scope, 'contract.read');

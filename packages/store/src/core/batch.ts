@@ -5,6 +5,7 @@
 
 import { withTraceparent } from '@perennial/domain/trace/context';
 import pLimit from 'p-limit';
+import { withoutReferenceData } from '../reference/unit.ts';
 import { isConflict } from './transaction.ts';
 
 type Waiting<In, Out> = { item: In; resolve: (out: Out) => void; reject: (e: unknown) => void };
@@ -35,8 +36,8 @@ export const batched = <In, Out>(run: (items: In[]) => Promise<Out[]>, most = 64
       waiting.push({ item, resolve, reject });
       if (serving) return;
       serving = true;
-      // A batch serves many callers, so it must not stay in the trace of the first.
-      void withTraceparent(undefined, serve);
+      // A batch serves many callers, so it must not stay in the trace of the first, or read its version of reference data.
+      void withTraceparent(undefined, () => withoutReferenceData(serve));
     });
 };
 
@@ -109,4 +110,4 @@ export const rowsById = <Row extends { _id: string }>(find: (ids: string[]) => P
   batched<string, Row | null>(async (ids) => {
     const found = new Map((await find([...new Set(ids)])).map((row) => [row._id, row]));
     return ids.map((id) => found.get(id) ?? null);
-  });
+  }, 1_000);

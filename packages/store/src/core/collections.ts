@@ -10,7 +10,6 @@ import type { UploadedFile } from '@perennial/domain/migration/upload/parts';
 import type { AccountChange } from '@perennial/domain/people/account-change';
 import type { Recalculation } from '@perennial/domain/recalculation/schema';
 import { perRecordType, type RecordCollection } from '@perennial/domain/record/layout';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Traced } from '@perennial/domain/trace/context';
 import type { mongo } from 'mongoose';
 import type { AgentRow, AgentTaskRow } from '../agent/row.ts';
@@ -64,10 +63,11 @@ import type { OversightRow } from '../oversight/row.ts';
 import type { PagingRow } from '../paging/row.ts';
 import type { QuarterlyRow } from '../quarterly-report/row.ts';
 import type { RecordRow } from '../record/row.ts';
+import { type VersionRow, versioned } from '../reference/version.ts';
 import type { ArtefactUpload } from '../release/port.ts';
 import type { ReleaseRow } from '../release/row.ts';
 import type { RunItemRow, RunRow } from '../run/row.ts';
-import type { SearchArticleRow, SearchIndexRow, SearchQueueRow, SearchSegmentRow } from '../search/row.ts';
+import type { SearchArticleRow, SearchIndexRow, SearchSegmentRow } from '../search/row.ts';
 import type { SecurityEventRow } from '../security-event/row.ts';
 import type { ChallengeRow, SignatureRow } from '../signature/row.ts';
 import type { SiteSurveyRow } from '../site/survey-port.ts';
@@ -110,6 +110,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
       ledgerSince?: number;
     };
     keyHolders: KeyHolderRow;
+    referenceVersions: VersionRow;
     counters: { _id: string; value: number; holder?: string };
     /** `{tenant}/{no}`. */
     tickets: TicketRow;
@@ -124,22 +125,14 @@ export type Rows = Record<RecordCollection, RecordRow> &
       seq: number;
       visibility: string;
       event: TicketEvent;
+      /** When it was stored. Set until the search index has it; see `search/pending.ts`. */
+      unindexed?: number;
     };
     /** MongoDB deletes a row after `expiresAt`; see `core/expiry.ts`. */
     requests: { _id: string; bodyHash: string; no: string; createdAt: number; expiresAt: Date };
     appliedCommands: { _id: string; expiresAt: Date };
     stalls: StallRow;
     suspects: SuspectRow;
-    starts: Queued & { _id: string; tenant: string; input: unknown };
-    notices: Queued & {
-      _id: string;
-      tenant: string;
-      customer: string;
-      workflowId: string;
-      event: TicketEvent;
-      action?: TicketEvent[];
-      record: TicketRecord;
-    };
     deliveries: Omit<Delivery, 'id' | 'nextAttemptAt'> & {
       _id: string;
       dueAt: number;
@@ -344,7 +337,6 @@ export type Rows = Record<RecordCollection, RecordRow> &
     importedTickets: ImportedTicketRow;
     searchIndexes: SearchIndexRow;
     searchSegments: SearchSegmentRow;
-    searchQueue: SearchQueueRow;
     searchArticles: SearchArticleRow;
     logs: LogRow;
     tiles: TileRow;
@@ -359,6 +351,7 @@ export type Collections = { [N in keyof Rows]: mongo.Collection<Rows[N]> };
 export const collectionsOf = (db: mongo.Db): Collections => ({
   storeInfo: db.collection('storeInfo'),
   counters: db.collection('counters'),
+  referenceVersions: db.collection('referenceVersions'),
   tickets: db.collection('tickets'),
   archive: db.collection('archive'),
   archiveIndex: db.collection('archiveIndex'),
@@ -367,11 +360,9 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   appliedCommands: db.collection('appliedCommands'),
   stalls: db.collection('stalls'),
   suspects: db.collection('suspects'),
-  starts: db.collection('starts'),
-  notices: db.collection('notices'),
   deliveries: db.collection('deliveries'),
-  registers: db.collection('registers'),
-  contracts: db.collection('contracts'),
+  registers: versioned(db, 'registers'),
+  contracts: versioned(db, 'contracts'),
   calendars: db.collection('calendars'),
   holidays: db.collection('holidays'),
   runs: db.collection('runs'),
@@ -421,25 +412,26 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   agents: db.collection('agents'),
   agentTasks: db.collection('agentTasks'),
   ...perRecordType((_, name) => db.collection<RecordRow>(name)),
+  ticketRules: versioned(db, 'ticketRules'),
   oversightReviews: db.collection('oversightReviews'),
   challenges: db.collection('challenges'),
   signatures: db.collection('signatures'),
   auditGrants: db.collection('auditGrants'),
   securityEvents: db.collection('securityEvents'),
-  keys: db.collection('keys'),
+  keys: versioned(db, 'keys'),
   dataKeys: db.collection('dataKeys'),
   logins: db.collection('logins'),
   sessions: db.collection('sessions'),
-  grants: db.collection('grants'),
+  grants: versioned(db, 'grants'),
   grantLocks: db.collection('grantLocks'),
-  training: db.collection('training'),
+  training: versioned(db, 'training'),
   links: db.collection('links'),
   identityProviders: db.collection('identityProviders'),
   externalIdentities: db.collection('externalIdentities'),
   usedAnswers: db.collection('usedAnswers'),
   passkeys: db.collection('passkeys'),
   ceremonies: db.collection('ceremonies'),
-  erasures: db.collection('erasures'),
+  erasures: versioned(db, 'erasures'),
   erasureItems: db.collection('erasureItems'),
   jobs: db.collection('jobs'),
   protectionJobs: db.collection('protectionJobs'),
@@ -448,7 +440,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   calls: db.collection('calls'),
   channels: db.collection('channels'),
   inbound: db.collection('inbound'),
-  senderLinks: db.collection('senderLinks'),
+  senderLinks: versioned(db, 'senderLinks'),
   secrets: db.collection('secrets'),
   attachments: db.collection('attachments'),
   retention: db.collection('retention'),
@@ -461,7 +453,6 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   importedTickets: db.collection('importedTickets'),
   searchIndexes: db.collection('searchIndexes'),
   searchSegments: db.collection('searchSegments'),
-  searchQueue: db.collection('searchQueue'),
   searchArticles: db.collection('searchArticles'),
   logs: db.collection('logs'),
   tiles: db.collection('tiles'),

@@ -1,4 +1,5 @@
 import type { NumberGuard } from '../number/guard.ts';
+import type { LocalRelay } from '../start/port.ts';
 import type { Collections } from './collections.ts';
 import type { Transact } from './transaction.ts';
 
@@ -8,4 +9,5 @@ export type StoreContext = {
   transact: Transact;
   now: () => number;
   numbers?: NumberGuard;
+  relay?: LocalRelay | undefined;
 };

@@ -53,6 +53,14 @@ test('a row without it is seen once its transaction commits', async () => {
   expect(monitor.faults).toEqual([{ collections: ['registers'], why: 'without its audit event' }]);
 });
 
+test('reference data that is written without a new version is seen', async () => {
+  await transact(async (session) => {
+    await client.db().collection('registers').insertOne(group('unversioned'), { session });
+    await appendAudit(rows, session, [entry('unversioned')]);
+  });
+  expect(monitor.faults).toEqual([{ collections: ['registers'], why: 'without a new version' }]);
+});
+
 test('a transaction that fails is no fault', async () => {
   const work = transact(async (session) => {
     await rows.registers.insertOne(group('c'), { session });

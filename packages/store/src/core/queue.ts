@@ -72,7 +72,7 @@ const takeTurns = async <Row extends QueueRow>(
 export const leaseRowsFairly = async <Row extends QueueRow & { tenant: string }>(
   collection: AnyCollection<Row>,
   now: number,
-  leaseMs: number,
+  leaseMs: number | ((row: mongo.WithId<Row>) => number),
   limit: number,
   order: { only?: mongo.Filter<Row>; firstBy?: Record<string, 1> } = {},
 ): Promise<mongo.WithId<Row>[]> => {
@@ -80,7 +80,9 @@ export const leaseRowsFairly = async <Row extends QueueRow & { tenant: string }>
   const some = await collection.find(due).limit(2).toArray();
   // Usually at most one row is due, and there is nothing to order.
   const rows = some.length < 2 ? some : await takeTurns(collection, due, limit, order.firstBy);
-  const leased = await lease(collection, rows, now, leaseMs);
+  const byLength = Map.groupBy(rows, typeof leaseMs === 'number' ? () => leaseMs : leaseMs);
+  const won = await Promise.all([...byLength].map(([ms, some]) => lease(collection, some, now, ms)));
+  const leased = rows.filter((row) => won.some((some) => some.includes(row)));
   return leased.length === 0 && rows.length > 0
     ? leaseRowsFairly(collection, now, leaseMs, limit, order)
     : leased;

@@ -2,6 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { backOffMs } from '@perennial/domain/time/back-off';
 import { MongoServerError } from 'mongodb';
 import type { mongo } from 'mongoose';
+import { forgetVersions } from '../reference/unit.ts';
+import { renewVersions } from '../reference/version.ts';
 import { CommitUnknown, hasLabel, isOutage } from './outage.ts';
 
 export type Session = mongo.ClientSession;
@@ -53,7 +55,9 @@ export const transactor = (client: mongo.MongoClient): Transact => {
           writeConcern: { w: 'majority', j: true },
         });
         const result = await work(session);
+        const isRenewed = await renewVersions(session);
         await commit(session, began + Math.max(budgetMs, defaultBudgetMs));
+        if (isRenewed) forgetVersions();
         return result;
       } catch (e) {
         if (session.inTransaction()) await session.abortTransaction().catch(() => undefined);

@@ -26,11 +26,11 @@ const securityNotices: readonly Delivery['event'][] = [
 /** These go to the address of the account, which may differ from the register's, and need no role. */
 const signInMessages: readonly Delivery['event'][] = ['invitation', 'reset', 'recovery', 'signInCode'];
 
-const isVisibleToCustomer = async (
+const isVisibleToCustomer = (
   { tickets }: AccessStore,
   scope: Scope,
-  { no, customer }: TicketRecord,
-): Promise<boolean> => (await tickets.get({ ...scope, customer }, no)) !== undefined;
+  ticket: TicketRecord,
+): Promise<boolean> => tickets.isReadable({ ...scope, customer: ticket.customer }, ticket);
 
 /** A refiled ticket's approvals are hidden from the customer under whom it was misfiled. */
 const isHiddenApproval = async (

@@ -1,7 +1,9 @@
 /** Decides which messages wait until the vendor has released an imported customer. */
+
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
+import { cached } from '../reference/cache.ts';
 import { isHeldRow } from '../register/held.ts';
 import { registerKey } from '../register/references.ts';
 import { ticketKey } from '../ticket/row.ts';
@@ -21,6 +23,11 @@ const requested: readonly Delivery['event'][] = [
 ];
 
 const writtenByStaff: readonly Delivery['event'][] = ['responded', 'update-posted'];
+
+export const isCustomerHeld = (rows: Collections, tenant: string, customer: string): Promise<boolean> =>
+  cached(rows, tenant, `held/${customer}`, async () =>
+    isHeldRow((await rows.registers.findOne({ _id: registerKey(tenant, 'customers', customer) }))?.row),
+  );
 
 export const holdCheck = (rows: Collections, session: Session) => {
   const rowOf = (_id: string) => rows.registers.findOne({ _id }, { session });

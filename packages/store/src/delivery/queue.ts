@@ -7,22 +7,31 @@ import { isAddressed } from './notify.ts';
 import type { Delivery } from './port.ts';
 
 /** The only place that inserts deliveries. Skips ids that were queued before and returns the number of new ones. */
+export const insertDeliveries = async (
+  rows: StoreContext['rows'],
+  session: Session,
+  deliveries: readonly Delivery[],
+): Promise<number> => {
+  // Not a caught duplicate-key error, which would abort the caller's transaction.
+  const writes = deliveries
+    .filter(({ tenant }) => !isScratchTenant(tenant))
+    .map(({ id: _id, nextAttemptAt: dueAt, ...rest }) => ({
+      updateOne: { filter: { _id }, update: { $setOnInsert: { dueAt, ...rest } }, upsert: true },
+    }));
+  return writes.length === 0 ? 0 : (await rows.deliveries.bulkWrite(writes, { session })).upsertedCount;
+};
+
+/** Also holds those to a customer whom the vendor has not released yet. */
 export const queueDeliveries = async (
   rows: StoreContext['rows'],
   session: Session,
   deliveries: readonly Delivery[],
 ): Promise<number> => {
-  let queued = 0;
   const heldFor = holdCheck(rows, session);
+  const checked: Delivery[] = [];
   for (const delivery of deliveries) {
-    const { id: _id, nextAttemptAt: dueAt, ...rest } = delivery;
-    if (isScratchTenant(rest.tenant)) continue;
-    // Not a caught duplicate-key error, which would abort the caller's transaction.
-    if (await rows.deliveries.findOne({ _id }, { session })) continue;
     const customer = isAddressed(delivery) ? await heldFor(delivery) : undefined;
-    const hold = customer !== undefined && { customer, state: 'held' as const };
-    await rows.deliveries.insertOne({ _id, dueAt, ...rest, ...hold, ...traced() }, { session });
-    queued += 1;
+    checked.push({ ...delivery, ...(customer !== undefined && { customer, state: 'held' }), ...traced() });
   }
-  return queued;
+  return insertDeliveries(rows, session, checked);
 };

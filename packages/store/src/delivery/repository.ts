@@ -32,17 +32,28 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
       return [...urgent, ...oldest].map(deliveryOf).sort((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)));
     },
     async earlierDueAt({ tenant, ticket, seq, channel, address }) {
-      const filter = {
-        _id: /^ticket\//,
-        tenant,
-        ticket,
-        channel,
-        address,
-        seq: { $lt: seq },
-        state: 'queued' as const,
+      const filter = { tenant, ticket, channel, address, seq: { $lt: seq } };
+      // As an expression, these leave the planner only the index of the ticket.
+      const $expr = {
+        $and: [{ $eq: ['$state', 'queued'] }, { $eq: [{ $indexOfBytes: ['$_id', 'ticket/'] }, 0] }],
       };
-      const options = { projection: { dueAt: 1 }, hint: { tenant: 1, ticket: 1 } };
-      return (await rows.deliveries.findOne(filter, options))?.dueAt;
+      const prefix = `notice/ticket/${tenant}/${ticket}/`;
+      const unwritten = {
+        '_id': { $gt: prefix, $lt: `${prefix}~` },
+        'event.seq': { $lt: seq },
+        'state': 'queued',
+      };
+      const pipeline = [
+        // In this order, so that a notice that becomes a delivery meanwhile is found.
+        { $match: unwritten },
+        {
+          $unionWith: { coll: rows.deliveries.collectionName, pipeline: [{ $match: { ...filter, $expr } }] },
+        },
+        { $limit: 1 },
+        { $project: { dueAt: 1 } },
+      ];
+      const found = await rows.jobs.aggregate<{ dueAt: number }>(pipeline, { hint: { _id: 1 } }).toArray();
+      return found[0]?.dueAt;
     },
     async postpone(id, dueAt) {
       await rows.deliveries.updateOne({ _id: id, state: 'queued' }, { $set: { dueAt } });

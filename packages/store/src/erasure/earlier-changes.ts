@@ -16,7 +16,7 @@ import type { Treatments } from './treatments.ts';
 const scanRows = 5_000;
 
 /** Copies of other rows, which need no repair of their own. */
-const copies = ['notices', 'deliveries', 'searchArticles'];
+const copies = ['jobs', 'deliveries', 'searchArticles'];
 
 /** The texts of a value with their paths, except in the person's own records and in references to their id. */
 function* textsIn(

@@ -77,7 +77,9 @@ const erasure = async () => {
 /** Collections in which the person can still be told; nobody relays workflow starts here. */
 const left = async (): Promise<string[]> => [
   ...new Set(
-    (await foundIn(client.db())).map((one) => one.split('/')[0] ?? '').filter((name) => name !== 'starts'),
+    (await foundIn(client.db()))
+      .filter((one) => !one.startsWith('jobs/start/'))
+      .map((one) => one.split('/')[0] ?? ''),
   ),
 ];
 const streams = async () => [

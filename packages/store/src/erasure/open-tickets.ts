@@ -1,8 +1,10 @@
 /** An open ticket's workflow still holds the erased values, so each of its writes is swept until it is archived. */
+
 import { batched } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { TicketFlush } from '../ticket/port.ts';
 import { ticketKey } from '../ticket/row.ts';
+import { isAnyErasureRunning } from './any-running.ts';
 import { loadReviewList } from './review-list.ts';
 import type { ErasureRow } from './row.ts';
 import { subjectOf } from './subject.ts';
@@ -39,6 +41,7 @@ export const erasedFromFlush = (store: StoreContext) => {
     return keys.map((key) => found.filter(({ openTickets }) => openTickets?.includes(key)));
   });
   return async (given: TicketFlush): Promise<TicketFlush> => {
+    if (!(await isAnyErasureRunning(store.rows, given.record.tenant))) return given;
     let flush = given;
     for (const row of await erasuresOf(ticketKey(given.record.tenant, given.record.no)))
       flush = await sweepFlush(store, row, flush);

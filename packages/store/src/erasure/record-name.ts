@@ -15,7 +15,7 @@ const types: Record<string, string> = {
   tickets: 'ticket',
   archive: 'ticket',
   events: 'ticket',
-  notices: 'ticket',
+  jobs: 'ticket',
   articles: 'article',
   revisions: 'article',
   searchArticles: 'article',

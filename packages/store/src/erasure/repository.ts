@@ -2,6 +2,7 @@ import { termsOf } from '@perennial/domain/erasure/terms';
 import type { StoreContext } from '../core/context.ts';
 import { setJobDue } from '../job/write.ts';
 import type { AnyRecordTypes } from '../record/repository.ts';
+import { isAnyErasureRunning } from './any-running.ts';
 import { erasureCommands } from './ask.ts';
 import { earlierChanges } from './earlier-changes.ts';
 import { note } from './note.ts';
@@ -26,6 +27,7 @@ export const erasureRepository = (store: StoreContext, recordTypes: AnyRecordTyp
     },
     anyDone: async (tenant) => (await rows.erasures.findOne({ state: 'done', tenant })) !== null,
     async isErasedAddress(tenant, address) {
+      if (!(await isAnyErasureRunning(rows, tenant))) return false;
       const unfinished = await rows.erasures
         .find({ state: 'queued', tenant })
         .project<Pick<ErasureRow, 'ownAddresses'>>({ ownAddresses: 1 })

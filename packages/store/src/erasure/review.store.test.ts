@@ -96,7 +96,7 @@ const openWorld = async () => {
   const others = async () => {
     const filter = { $or: [{ customer: { $in: ['b', 'gf'] } }, { _id: /customers.(b|gf)|K-1|T-2/ }] };
     return Promise.all(
-      ['registers', 'archive', 'events', 'notices', 'audit', 'searchArticles'].map((name) =>
+      ['registers', 'archive', 'events', 'jobs', 'audit', 'searchArticles'].map((name) =>
         rows[name].find(filter).toArray(),
       ),
     );

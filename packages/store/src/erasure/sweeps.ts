@@ -23,6 +23,7 @@ import { contactList } from '@perennial/domain/register/contact';
 import { registers } from '@perennial/domain/register/schema';
 import { withoutCode } from '@perennial/messages/message';
 import type { Rows } from '../core/collections.ts';
+import type { NoticeJob } from '../notice/row.ts';
 import type { RecordRow } from '../record/row.ts';
 import { markFilesOfMessages } from './files.ts';
 import type { Work } from './work.ts';
@@ -112,9 +113,13 @@ export const ofEvent: Sweep<{ event: Event }> = {
   },
 };
 
-/** A queued notice also holds the other events of the same action. */
-export const ofNotice: Sweep<Rows['notices']> = {
+/**
+ * A notice holds its ticket and the events of an action. A start goes as soon as it is sent, and its record is open until
+ * then. Other jobs hold only ids.
+ */
+export const ofJob: Sweep<Rows['jobs'] | NoticeJob> = {
   sweep: (row, context) => {
+    if (row.kind !== 'notice') return row;
     const action = row.action?.map((event) => memberOf(ofEvent.sweep({ event }, context), 'event') as Event);
     const isChanged = action?.some((event, i) => event !== row.action?.[i]);
     const next = isChanged ? { ...row, action } : row;

@@ -1,11 +1,11 @@
 import type { FlowEvent } from '@perennial/domain/flow/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { traced } from '@perennial/domain/trace/context';
 import type { mongo } from 'mongoose';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
 import type { Session } from '../core/transaction.ts';
+import { startJob, startJobs } from '../start/row.ts';
 import { requestKey } from '../ticket/open.ts';
 import { type FlowRef, flowEntries } from './entries.ts';
 import { addPlan, type PlanKind } from './plans.ts';
@@ -50,19 +50,8 @@ export const openFlow = <P, R extends Record_, Row extends RunRow<R>>(
     await also?.(session, at);
     const of: FlowRef = { type, id: no, tenant, rev, ...(customer === undefined ? {} : { customer }) };
     await appendAudit(rows, session, flowEntries(of, record, [event], { workflowId: workflow.id }));
-    await rows.starts.insertOne(
-      {
-        _id: workflow.id,
-        tenant,
-        input: { kind: type, record },
-        state: 'queued',
-        dueAt: at,
-        attempts: 0,
-        createdAt: at,
-        ...traced(),
-      },
-      { session },
-    );
+    const start = { id: workflow.id, tenant, input: { kind: type, record }, dueAt: at };
+    await startJobs(rows).insertOne(startJob(start), { session });
     if (key !== undefined && request)
       await rows.requests.insertOne(
         { _id: key, bodyHash: request.bodyHash, no, createdAt: at, expiresAt: requestKeyExpiry(at) },

@@ -1,10 +1,12 @@
 /** A restored run may be behind what has really happened at its site, so it is held until a person has checked. */
+
 import { restoredSignal } from '@perennial/domain/flow/restore-hold/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
+import { startJob, startJobs, startKey } from '../start/row.ts';
 import type { RestoreHold, RestoreHolds } from './port.ts';
 
 export type RunKind = 'migration' | 'upgrade';
@@ -47,11 +49,8 @@ export const holdRun = (
       signal: restoredSignal,
       args: [pause],
     };
-    await store.rows.starts.replaceOne(
-      { _id: signalId(kind, tenant, no) },
-      { tenant, input, state: 'queued', dueAt: at, attempts: 0, createdAt: at },
-      { session, upsert: true },
-    );
+    const job = startJob({ id: signalId(kind, tenant, no), tenant, input, dueAt: at });
+    await startJobs(store.rows).replaceOne({ _id: job._id }, job, { session, upsert: true });
     await audit(store, session, scope, { no, action: 'restore-hold.placed', reason });
   });
 
@@ -71,7 +70,7 @@ export const restoreHolds = (store: StoreContext, kind: RunKind): RestoreHolds =
           { session },
         );
         if (modifiedCount === 0) return;
-        await store.rows.starts.deleteOne({ _id: signalId(kind, tenant, no) }, { session });
+        await store.rows.jobs.deleteOne({ _id: startKey(signalId(kind, tenant, no)) }, { session });
         await audit(store, session, scope, { no, action: 'restore-hold.confirmed', reason: note });
       }),
   };

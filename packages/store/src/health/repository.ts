@@ -2,6 +2,7 @@
 
 import { periodicTasks } from '@perennial/domain/periodic/rules';
 import type { StoreContext } from '../core/context.ts';
+import { noticeJobs } from '../notice/row.ts';
 import { failingKey } from '../periodic/repository.ts';
 
 export type Component = 'intake' | 'worker' | 'watchdog';
@@ -21,6 +22,11 @@ export interface HealthRepository {
 
 const keyOf = (component: Component): string => `active-${component}`;
 
+const queueOf = (rows: StoreContext['rows'], queue: NotificationQueue) =>
+  queue === 'notices'
+    ? { collection: noticeJobs(rows), only: { kind: 'notice' as const } }
+    : { collection: rows.deliveries, only: {} };
+
 export const healthRepository = ({ rows, now }: StoreContext): HealthRepository => ({
   async markActive(component) {
     await rows.counters.updateOne({ _id: keyOf(component) }, { $set: { value: now() } }, { upsert: true });
@@ -30,12 +36,9 @@ export const healthRepository = ({ rows, now }: StoreContext): HealthRepository 
     return row ? Math.max(0, now() - row.value) : Number.POSITIVE_INFINITY;
   },
   async overdueMs(queue) {
-    const [oldest] = await rows[queue]
-      .find({ state: 'queued' })
-      .sort({ dueAt: 1 })
-      .limit(1)
-      .project<{ dueAt: number }>({ dueAt: 1 })
-      .toArray();
+    const { collection, only } = queueOf(rows, queue);
+    const options = { sort: { dueAt: 1 }, projection: { dueAt: 1 } } as const;
+    const oldest = await collection.findOne({ ...only, state: 'queued' }, options);
     return oldest ? Math.max(0, now() - oldest.dueAt) : 0;
   },
   failingTasks: () =>
@@ -43,5 +46,8 @@ export const healthRepository = ({ rows, now }: StoreContext): HealthRepository 
       _id: { $in: periodicTasks.map(({ name }) => failingKey(name)) },
       value: 1,
     }),
-  parked: (queue) => rows[queue].countDocuments({ state: 'parked' }, { limit: 10_000 }),
+  parked(queue) {
+    const { collection, only } = queueOf(rows, queue);
+    return collection.countDocuments({ ...only, state: 'parked' }, { limit: 10_000 });
+  },
 });

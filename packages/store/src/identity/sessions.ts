@@ -4,6 +4,7 @@ import { idleMs, sessionMs } from '@perennial/domain/people/sign-in';
 import type { Cause } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
+import { cached } from '../reference/cache.ts';
 import { isFeeHidden, readSettings } from '../vendor/read-settings.ts';
 import { clerkRepository } from './clerks.ts';
 import { note } from './note.ts';
@@ -113,10 +114,14 @@ export const sessionRepository = (context: StoreContext): SessionRepository => {
         if (found && !isBackground) await touch(row);
         return found;
       }
-      const [login, grants, training] = await Promise.all([
+      const [login, [grants, training]] = await Promise.all([
         rows.logins.findOne({ _id: account }),
-        rows.grants.find({ tenant, person }).toArray(),
-        rows.training.find({ tenant, person }).toArray(),
+        cached(rows, tenant, `roles/${person}`, () =>
+          Promise.all([
+            rows.grants.find({ tenant, person }).toArray(),
+            rows.training.find({ tenant, person }).toArray(),
+          ]),
+        ),
       ]);
       if (!login) return undefined;
       const at = now();

@@ -9,6 +9,7 @@ import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
+import { cached } from '../reference/cache.ts';
 import { linkId, type SenderLink } from './row.ts';
 
 /** `senders` has at most one entry for each customer. `staff` is the member of staff with the address. */
@@ -63,13 +64,15 @@ export const listedSenders = async (
   matches = (entry: string): boolean => addressKey(field, entry) === key,
 ): Promise<Known> => {
   const has = (contact: Omit<Contact, 'name'>): boolean => matches(contact[field] ?? '');
-  const found = await rows.registers
-    .find<Found>({
-      tenant,
-      register: { $in: ['people', 'sites', 'customers'] },
-      [`row.contacts.${field}`]: patternOf(field, key),
-    })
-    .toArray();
+  const found = await cached(rows, tenant, `senders/${field}/${key}`, () =>
+    rows.registers
+      .find<Found>({
+        tenant,
+        register: { $in: ['people', 'sites', 'customers'] },
+        [`row.contacts.${field}`]: patternOf(field, key),
+      })
+      .toArray(),
+  );
   const people = found.flatMap(({ register, row }) =>
     register === 'people' && has(row.contacts) ? [row] : [],
   );
@@ -114,7 +117,10 @@ export const listedSenders = async (
 
 export const senderRepository = ({ rows, transact, now }: StoreContext): SenderRepository => {
   const linked = async (tenant: string, id: string): Promise<Sender[]> => {
-    const sender = (await rows.senderLinks.findOne({ _id: `${tenant}/${id}` }))?.link.sender;
+    const row = await cached(rows, tenant, `senderLinks/${id}`, () =>
+      rows.senderLinks.findOne({ _id: `${tenant}/${id}` }),
+    );
+    const sender = row?.link.sender;
     if (sender?.person === undefined) return sender ? [sender] : [];
     const filter = { tenant, register: 'people', id: sender.person, customer: sender.customer };
     return (await rows.registers.findOne({ ...filter, 'row.deactivatedAt': { $exists: false } }))

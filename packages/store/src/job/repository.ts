@@ -2,11 +2,16 @@ import type { Job, JobKind } from '@perennial/domain/background/rules';
 import type { StoreContext } from '../core/context.ts';
 import { leaseRowsFairly } from '../core/queue.ts';
 import type { Session } from '../core/transaction.ts';
+import { type StartRow, startLeaseMs } from '../start/port.ts';
+import { type StartJob, startOf } from '../start/row.ts';
+import { jobsOf, type QueuedJobRow, relayedJobs } from './row.ts';
 import { removeJob, scheduleJob, setJobDue, wakeJobs } from './write.ts';
 
+export type DueJob = (Job & { kind: JobKind }) | (StartRow & { kind: 'start' });
+
 export interface JobOutbox {
-  /** Tenants take turns, and each tenant's urgent jobs come first. */
-  lease(now: number, leaseMs: number, limit: number, only?: JobKind): Promise<(Job & { kind: JobKind })[]>;
+  /** What the relay sends, or else one kind. Tenants take turns, and each tenant's urgent jobs come first. */
+  lease(now: number, leaseMs: number, limit: number, only?: JobKind): Promise<DueJob[]>;
   /** Does nothing if the job has finished. Postpone a job before reading its record, so that no change in between is missed. */
   setDue(kind: JobKind, job: Job, at: number): Promise<void>;
   /** Queues a one-off job in the caller's transaction. Each job needs a new id: `finish` would drop a second request. */
@@ -19,11 +24,17 @@ export interface JobOutbox {
 
 export const jobOutbox = ({ rows, transact, now }: StoreContext): JobOutbox => ({
   async lease(at, leaseMs, limit, only) {
-    const leased = await leaseRowsFairly(rows.jobs, at, leaseMs, limit, {
-      only: only ? { kind: only } : {},
+    const jobs = jobsOf<QueuedJobRow | StartJob>(rows);
+    const leaseMsOf = ({ kind }: { kind: string }): number => (kind === 'start' ? startLeaseMs : leaseMs);
+    const leased = await leaseRowsFairly(jobs, at, leaseMsOf, limit, {
+      only: only ? { kind: only } : relayedJobs,
       firstBy: { priority: 1 },
     });
-    return leased.map(({ kind, tenant, id }) => ({ kind, tenant, id }));
+    return leased.map((row) =>
+      row.kind === 'start'
+        ? { kind: row.kind, ...startOf(row) }
+        : { kind: row.kind, tenant: row.tenant, id: row.id },
+    );
   },
   setDue: (kind, job, at) => setJobDue(rows, kind, job, at),
   queue: (session, kind, job) => scheduleJob(rows, session, kind, job, now()),

@@ -1,4 +1,5 @@
 import { type Job, type JobKind, jobPriority } from '@perennial/domain/background/rules';
+import type { mongo } from 'mongoose';
 
 /** Exists for as long as the job has work to do. */
 export type QueuedJobRow = Job & {
@@ -12,6 +13,19 @@ export type QueuedJobRow = Job & {
   /** Makes every wake-up a real write. MongoDB neither locks a row nor detects a conflict for an update that changes nothing. */
   writes?: number;
 };
+
+/**
+ * The same collection holds three kinds of job that run no job's workflow: `start`, `notice` and `index`. Each has its own
+ * row type, and its ids begin with its kind.
+ */
+export const jobsOf = <Row extends { _id: string; kind: string }>(rows: {
+  jobs: mongo.Collection<QueuedJobRow>;
+}): mongo.Collection<Row> => rows.jobs as unknown as mongo.Collection<Row>;
+
+/** Among the queued jobs. The notification service takes the notices. */
+export const relayedJobs: object = { kind: { $ne: 'notice' } };
+
+export const defaultPriority = 3;
 
 /** Format 6 queued drills and security reviews in `protectionJobs`. The set-up moves these rows to `jobs`. */
 export type ProtectionJobRow = Pick<QueuedJobRow, '_id' | 'tenant' | 'kind' | 'state' | 'dueAt'> & {

@@ -2,6 +2,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
+import { LRUCache } from 'lru-cache';
 import { appendAudit } from '../audit/append.ts';
 import { moveAuditGrants, setAuditPeriod } from '../audit-grant/follow.ts';
 import { rowsById } from '../core/batch.ts';
@@ -9,6 +10,7 @@ import type { StoreContext } from '../core/context.ts';
 import { hashOf, sha256 } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
 import { refuseDeactivated } from '../identity/refuse-deactivated.ts';
+import { cached } from '../reference/cache.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
 import { isFeeHidden } from '../vendor/read-settings.ts';
 import { creatorsOf } from './creators.ts';
@@ -19,6 +21,14 @@ const randomSecret = (): string => `pk_${randomBytes(32).toString('base64url')}`
 export const keyRepository = (context: StoreContext): ApiKeyRepository => {
   const { rows, transact, now } = context;
   const byHash = rowsById((ids) => rows.keys.find({ _id: { $in: ids } }).toArray());
+  const tenantsByHash = new LRUCache<string, string>({ max: 10_000 });
+  const findByHash = async (hash: string): Promise<ApiKey | undefined> => {
+    const read = async () => (await byHash(hash))?.key;
+    const tenant = tenantsByHash.get(hash);
+    const key = await (tenant === undefined ? read() : cached(rows, tenant, `keys/${hash}`, read));
+    tenantsByHash.set(hash, key?.tenant);
+    return key;
+  };
   const note = (session: Session, scope: Scope, key: ApiKey, action: string, reason?: string) =>
     appendAudit(rows, session, [
       {
@@ -93,7 +103,7 @@ export const keyRepository = (context: StoreContext): ApiKeyRepository => {
         return created;
       }),
     async find(secret) {
-      const key = (await byHash(sha256(secret)))?.key;
+      const key = await findByHash(sha256(secret));
       return key && (await isFeeHidden(rows, key.tenant, [key.role])) ? { ...key, isFeeHidden: true } : key;
     },
     async list({ tenant }) {

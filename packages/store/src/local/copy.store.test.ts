@@ -22,7 +22,6 @@ beforeAll(async () => {
   await store.dataKeys.active('north');
   const key = await store.seals.key('north', masterKey);
   await store.seals.seal('north', key, { holder: 'test', leaseMs: 1_000 });
-  await store.seals.sign('north', key);
   await store.close();
   await source.db().collection('odd').insertOne(odd);
   await source.db().collection('odd').createIndex({ at: 1 }, { unique: true, expireAfterSeconds: 9 });

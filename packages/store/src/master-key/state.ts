@@ -1,16 +1,18 @@
 /** Keeps a ring in step with the store's record of its master key. */
+
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import type { StoreContext } from '../core/context.ts';
 import { type Binding, wrapper } from '../secret/wrap.ts';
 import { StoreNotUsable } from '../set-up/not-usable.ts';
+import { readStoreInfo } from '../set-up/store-info.ts';
 import { distinctKeys, type MasterKeyRing, masterKeyId } from './ring.ts';
 import type { MasterKeyState } from './row.ts';
 
 export const retiredKeyBinding = (id: string): Binding => ({ purpose: 'retired-key', tenant: '', id });
 
 export const readKeyState = async ({ rows }: StoreContext): Promise<MasterKeyState | undefined> =>
-  (await rows.storeInfo.findOne({ _id: 'store' }))?.masterKey;
+  (await readStoreInfo(rows))?.masterKey;
 
 /**
  * Updates the ring. Returns false for a store whose key was never rotated.

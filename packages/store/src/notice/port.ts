@@ -3,10 +3,8 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Traced } from '@perennial/domain/trace/context';
 import type { Delivery } from '../delivery/port.ts';
 
-/** A ticket event waiting to be turned into deliveries. */
-export type NoticeRow = Traced & {
-  /** `{workflowId}/{seq}` */
-  id: string;
+/** A ticket's event that people and webhooks may hear of. */
+export type Notice = {
   tenant: string;
   customer: string;
   workflowId: string;
@@ -15,9 +13,11 @@ export type NoticeRow = Traced & {
   action?: TicketEvent[];
   /** The record right after the event's flush; for texts only. */
   record: TicketRecord;
-  attempts: number;
 };
 
+export type NoticeRow = Notice & Traced & { id: string; attempts: number };
+
+/** The jobs that turn notices into deliveries. */
 export interface NoticeRepository {
   lease(now: number, leaseMs: number, limit: number): Promise<NoticeRow[]>;
   /** Writes the deliveries (existing ids stay as they are) and ends the row, in one transaction. */

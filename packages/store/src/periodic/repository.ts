@@ -50,9 +50,10 @@ export const periodicRepository = ({ rows, now }: StoreContext): PeriodicReposit
   },
   async acquire(task) {
     const _id = leaseKey(task);
-    await rows.counters.deleteOne({ _id, value: { $lte: now() } });
-    const lease = { $setOnInsert: { value: now() + leaseMs } };
-    return (await rows.counters.updateOne({ _id }, lease, { upsert: true })).upsertedCount === 1;
+    const isFree = { $lte: [{ $ifNull: ['$value', 0] }, now()] };
+    const lease = [{ $set: { value: { $cond: [isFree, now() + leaseMs, '$value'] } } }];
+    const { modifiedCount, upsertedCount } = await rows.counters.updateOne({ _id }, lease, { upsert: true });
+    return modifiedCount + upsertedCount > 0;
   },
   async renew(task) {
     await rows.counters.updateOne({ _id: leaseKey(task) }, { $set: { value: now() + leaseMs } });

@@ -19,6 +19,7 @@ import type { Session } from '../core/transaction.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../number/guard.ts';
 import { openingRepository } from '../opening/repository.ts';
+import { startJob, startJobs } from '../start/row.ts';
 import { readSettings } from '../vendor/read-settings.ts';
 import type { DueReport, QuarterlyReportRepository, ReportKey, ReportReview } from './port.ts';
 import { type QuarterlyRow, reportKey, sealedOf } from './row.ts';
@@ -56,19 +57,9 @@ export const queueReview = async (
   session: Session,
   report: DueReport,
 ): Promise<void> => {
-  const at = now();
-  await rows.starts.insertOne(
-    {
-      _id: `due-quarterly-reports-${randomUUID()}`,
-      tenant: report.tenant,
-      input: { kind: 'quarterly-report', record: report },
-      state: 'queued',
-      dueAt: at,
-      attempts: 0,
-      createdAt: at,
-    },
-    { session },
-  );
+  const id = `due-quarterly-reports-${randomUUID()}`;
+  const input = { kind: 'quarterly-report', record: report };
+  await startJobs(rows).insertOne(startJob({ id, tenant: report.tenant, input, dueAt: now() }), { session });
 };
 
 const owesReports = (contract: Contract): boolean =>

@@ -5,8 +5,6 @@ import type { mongo } from 'mongoose';
 
 /** The collections that loops wait for, and which of their updates can make a row due. Inserts always can. */
 const wakingUpdates = {
-  starts: 'dueAt',
-  notices: 'dueAt',
   deliveries: 'dueAt',
   jobs: 'dueAt',
   inbound: 'dueAt',
@@ -15,7 +13,6 @@ const wakingUpdates = {
   monitoredSites: 'any',
   channels: 'any',
   audit: 'none',
-  searchQueue: 'none',
 } as const;
 
 export type WatchedCollection = keyof typeof wakingUpdates;
@@ -35,7 +32,11 @@ const pipelineFor = (names: WatchedCollection[]): mongo.Document[] => {
     // Every loop that could lease the row was woken for it, and has then seen when the lease ends.
     [`${updated}.leaseId`]: { $exists: false },
   };
-  const written = { operationType: { $in: ['insert', 'replace'] } };
+  // A row that is written with a lease is its writer's, until a loop finds that the lease has run out.
+  const written = {
+    'operationType': { $in: ['insert', 'replace'] },
+    'fullDocument.leaseId': { $exists: false },
+  };
   return [
     { $match: { 'ns.coll': { $in: names }, '$or': [written, updatesOf('any'), becomesDue] } },
     { $project: { ns: 1, dueAt: { $ifNull: ['$fullDocument.dueAt', `$${updated}.dueAt`] } } },

@@ -35,7 +35,7 @@ test('wakes a queue for a new, retried or requeued row, but not for a lease or a
   const { woken } = await listen('deliveries', 'audit');
   await rows('deliveries').insertOne(row('a', now - 5));
   await leaseRowsFairly(rows('deliveries'), now, 60_000, 8);
-  await rows('notices').insertOne(row('b', now));
+  await rows('inbound').insertOne(row('b', now));
   await rows('deliveries').updateOne({ _id: 'a' }, { $set: { dueAt: now + 700 } });
   await rows('deliveries').updateOne({ _id: 'a' }, { $set: { state: 'parked' } });
   await rows('deliveries').updateOne({ _id: 'a' }, { $set: { state: 'queued' } });
@@ -66,13 +66,15 @@ test('a failed stream is reported once, lets the loops poll, and opens again', a
 });
 
 test('knows when the next queued row is due, or its lease ends', async () => {
-  expect(await queues.dueInMs('starts')).toBe(Infinity);
-  await rows('starts').insertMany([row('a', now + 9_000), { ...row('b', 0), state: 'parked' }]);
-  expect(await queues.dueInMs('starts')).toBe(9_000);
-  await rows('starts').insertOne(row('c', now - 1));
-  expect(await queues.dueInMs('starts')).toBe(0);
-  await leaseRowsFairly(rows('starts'), now, 8_000, 8);
-  expect(await queues.dueInMs('starts')).toBe(8_000);
+  await rows('jobs').deleteMany({});
+  await rows('jobs').insertOne({ ...row('n', now + 70_000), kind: 'notice' });
+  expect([await queues.dueInMs('jobs'), await queues.dueInMs('notices')]).toEqual([Infinity, 70_000]);
+  await rows('jobs').insertMany([row('a', now + 9_000), { ...row('b', 0), state: 'parked' }]);
+  expect(await queues.dueInMs('jobs')).toBe(9_000);
+  await rows('jobs').insertOne(row('c', now - 1));
+  expect(await queues.dueInMs('jobs')).toBe(0);
+  await leaseRowsFairly(rows('jobs'), now, 8_000, 8);
+  expect(await queues.dueInMs('jobs')).toBe(8_000);
   await rows('monitoredSites').insertMany([{ _id: 'a' }, { _id: 'b', review: { dueAt: now + 40 } }]);
   expect(await queues.dueInMs('monitoredSites')).toBe(40);
 });

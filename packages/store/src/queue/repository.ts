@@ -1,18 +1,19 @@
 /** What a polling loop needs in order to sleep until its queue has work. */
+
 import type { WakeUps } from '@perennial/domain/background/wake-ups';
 import type { mongo } from 'mongoose';
 import type { StoreContext } from '../core/context.ts';
 import { guarded } from '../core/outage.ts';
+import { relayedJobs } from '../job/row.ts';
 import { collectionChanges, type WatchedCollection } from './changes.ts';
 
 const queued = { field: 'dueAt', filter: { state: 'queued' } };
 
 /** Where each queue keeps the time at which a row is due. An index covers each, except for the few `kfSyncs`. */
 const dueTimes = {
-  starts: queued,
-  notices: queued,
   deliveries: queued,
-  jobs: queued,
+  jobs: { ...queued, filter: { ...queued.filter, ...relayedJobs } },
+  notices: { ...queued, filter: { ...queued.filter, kind: 'notice' }, collection: 'jobs' },
   inbound: queued,
   kfSyncs: { field: 'dueAt', filter: {} },
   monitors: { field: 'dueAt', filter: {} },
@@ -31,9 +32,9 @@ export const queueRepository = (db: mongo.Db, { now }: StoreContext): QueueRepos
   wakeUps: collectionChanges(db, now),
   ...guarded({
     async dueInMs(name: TimedQueue): Promise<number> {
-      const { field, filter } = dueTimes[name];
+      const { field, filter, collection } = { collection: name, ...dueTimes[name] };
       const next = await db
-        .collection(name)
+        .collection(collection)
         .findOne<{ dueAt: number }>(
           { ...filter, [field]: { $gte: Number.NEGATIVE_INFINITY } },
           { sort: { [field]: 1 }, projection: { _id: 0, dueAt: `$${field}` } },

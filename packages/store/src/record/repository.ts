@@ -28,6 +28,7 @@ import type { Session } from '../core/transaction.ts';
 import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { syncRecordJobs } from '../job/write.ts';
+import { noteReferenceChange } from '../reference/version.ts';
 import { numberAllocator } from '../ticket/number.ts';
 import { misfiledTickets } from '../ticket/readers.ts';
 import { modelsOn } from './model.ts';
@@ -142,6 +143,7 @@ const recordRepository = <R extends StoredRecord>(
     await also?.(session, record);
     if (record.rev === 1) await (await model()).create([row], { session });
     else await (await model()).replaceOne({ _id: row._id }, row, { session });
+    if (name === 'ticket-rule') noteReferenceChange(rows.referenceVersions, session);
     await syncRecordJobs(rows, session, name, job);
     await appendAudit(rows, session, [entryOf(scope, event)]);
     return record;

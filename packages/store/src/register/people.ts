@@ -3,15 +3,16 @@ import type { RoleGrant } from '@perennial/domain/people/roles';
 import { type Person, personRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
+import { cached } from '../reference/cache.ts';
 import type { PeopleFilter } from './port.ts';
 
-/** By id. Empty for a customer's scope. */
-export const readPeopleWithGrants = async (
+type PersonWithGrants = { person: Person; grants: RoleGrant[] };
+
+const findPeople = async (
   rows: StoreContext['rows'],
-  { tenant, customer }: Scope,
+  tenant: string,
   { ids, of }: PeopleFilter,
-): Promise<{ person: Person; grants: RoleGrant[] }[]> => {
-  if (customer !== undefined || ids?.length === 0) return [];
+): Promise<PersonWithGrants[]> => {
   const [people, grants] = await Promise.all([
     rows.registers
       .find({
@@ -36,6 +37,16 @@ export const readPeopleWithGrants = async (
     return { person, grants: own };
   });
 };
+
+/** By id. Empty for a customer's scope. */
+export const readPeopleWithGrants = async (
+  rows: StoreContext['rows'],
+  { tenant, customer }: Scope,
+  { ids, of }: PeopleFilter,
+): Promise<PersonWithGrants[]> =>
+  customer !== undefined || ids?.length === 0
+    ? []
+    : cached(rows, tenant, JSON.stringify({ ids, of }), () => findPeople(rows, tenant, { ids, of }));
 
 /** Implements `RegisterRepository.people`. */
 export const readPeople = async (

@@ -3,12 +3,13 @@ import { builtInRow, builtInRows } from '@perennial/domain/register/built-in';
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { mongo } from 'mongoose';
-import { rowsById, sharedRead } from '../core/batch.ts';
+import { rowsById } from '../core/batch.ts';
 import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { pageOf, textCursor } from '../core/cursor.ts';
 import { atOwnSites } from '../core/reach.ts';
 import type { RegisterRepository } from '../ports.ts';
+import { cached } from '../reference/cache.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import { withoutSecret } from '../webhook/sealed.ts';
 import { customerPeople } from './customer-people.ts';
@@ -17,6 +18,8 @@ import { importRows } from './put.ts';
 import { referenceFaults, registerKey } from './references.ts';
 import { removeRow } from './remove.ts';
 import { readTicketStaff } from './ticket-staff.ts';
+
+type Filter = mongo.Filter<Rows['registers']>;
 
 /** What a customer may read: what is its own, and the modules' names. */
 const forCustomers: Record<RegisterName, 'own' | 'all' | 'none'> = {
@@ -51,13 +54,20 @@ const rowOf = <N extends RegisterName>(register: N, stored: Rows['registers']): 
 export const registerRepository = (store: StoreContext, wrapper: Wrapper | undefined): RegisterRepository => {
   const { rows } = store;
   const byId = rowsById((ids) => rows.registers.find({ _id: { $in: ids } }).toArray());
-  const listed = sharedRead(({ filter, limit }: { filter: mongo.Filter<Rows['registers']>; limit: number }) =>
-    rows.registers
-      .find(filter)
-      .sort({ id: 1, _id: 1 })
-      .limit(limit + 1)
-      .toArray(),
-  );
+  const find = <N extends RegisterName>(tenant: string, register: N, id: string) =>
+    cached(rows, tenant, `${register}/${id}`, async () => {
+      const stored = await byId(registerKey(tenant, register, id));
+      return stored && { ...stored, row: rowOf(register, stored) };
+    });
+  const listed = <N extends RegisterName>(tenant: string, register: N, filter: Filter, limit: number) =>
+    cached(rows, tenant, JSON.stringify([register, filter, limit]), async () => {
+      const found = rows.registers.find({ tenant, register, ...filter });
+      const page = await found
+        .sort({ id: 1, _id: 1 })
+        .limit(limit + 1)
+        .toArray();
+      return page.map((stored) => rowOf(register, stored));
+    });
   const write = importRows(store, wrapper);
   return {
     names: ({ tenant, customer = '' }) =>
@@ -73,17 +83,16 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
     people: (scope, filter) => readPeople(store, scope, filter),
     ticketStaff: (scope, ids) => readTicketStaff(store, scope, ids),
     async get(scope, register, id) {
-      const found = await byId(registerKey(scope.tenant, register, id));
+      const found = await find(scope.tenant, register, id);
       if (!found) return scope.customer === undefined ? builtInRow(register, id) : undefined;
-      return visible(scope, register, found) ? rowOf(register, found) : undefined;
+      return visible(scope, register, found) ? found.row : undefined;
     },
     async getMany(scope, register, ids) {
       const found = new Map<string, RegisterRow<typeof register>>();
       for (const row of builtInRows(register))
         if (scope.customer === undefined && ids.includes(row.id)) found.set(row.id, row);
-      const keys = ids.map((id) => registerKey(scope.tenant, register, id));
-      for await (const stored of rows.registers.find({ _id: { $in: keys } }))
-        if (visible(scope, register, stored)) found.set(stored.id, rowOf(register, stored));
+      for (const stored of await Promise.all(ids.map((id) => find(scope.tenant, register, id))))
+        if (stored && visible(scope, register, stored)) found.set(stored.id, stored.row);
       return found;
     },
     async list(scope, register, { limit, cursor, where }) {
@@ -93,25 +102,19 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
         scope.customer !== undefined && forCustomers[register] === 'own' ? scope.customer : undefined;
       if (own !== undefined && where?.customer !== undefined && where.customer !== own) return { items: [] };
       const customer = own ?? where?.customer;
-      const found = await listed({
-        filter: {
-          tenant: scope.tenant,
-          register,
-          ...(after === undefined ? {} : { id: { $gt: after } }),
-          ...(customer === undefined ? {} : { customer }),
-          ...(where?.site === undefined ? {} : { site: where.site }),
-          ...(own !== undefined &&
-            register !== 'customers' &&
-            atOwnSites(scope, register === 'sites' ? 'id' : 'site')),
-        },
-        limit,
-      });
+      const filter = {
+        ...(after === undefined ? {} : { id: { $gt: after } }),
+        ...(customer === undefined ? {} : { customer }),
+        ...(where?.site === undefined ? {} : { site: where.site }),
+        ...(own !== undefined &&
+          register !== 'customers' &&
+          atOwnSites(scope, register === 'sites' ? 'id' : 'site')),
+      };
+      const found = await listed(scope.tenant, register, filter, limit);
       const builtIn = builtInRows(register).filter(
         ({ id }) => id > (after ?? '') && !found.some((one) => one.id === id),
       );
-      const all = [...found.map((stored) => rowOf(register, stored)), ...builtIn].sort((a, b) =>
-        a.id < b.id ? -1 : 1,
-      );
+      const all = [...found, ...builtIn].sort((a, b) => (a.id < b.id ? -1 : 1));
       return pageOf(
         all,
         limit,

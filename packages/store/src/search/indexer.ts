@@ -1,9 +1,11 @@
 /** Keeps each tenant's index current. Any number of processes may run it, and it resumes after a crash. */
+
 import { randomBytes } from 'node:crypto';
 import type { StoreContext } from '../core/context.ts';
 import { counterOf, newestNumbers, ticketNo } from '../ticket/number.ts';
 import { keyOf, readDocuments } from './documents.ts';
 import { mergeSegments, type Run, runToMerge, type Writer } from './merge.ts';
+import { markIndexed, pendingChanges, pendingTenants } from './pending.ts';
 import { bytesIn } from './postings.ts';
 import { queueForIndex } from './queue.ts';
 import { type DocumentRef, layout, readableLayouts, type SearchIndexRow, type SegmentRef } from './row.ts';
@@ -15,7 +17,7 @@ const batchSize = 400;
 const batchLength = 500_000;
 const leaseMs = 15_000;
 
-/** What a step changes in the index row, the queue rows that it has dealt with, and the documents that it queues. */
+/** What a step changes in the index row, the changes that it has dealt with, and the documents that it queues. */
 type Step = { set: Partial<SearchIndexRow>; done?: string[]; queue?: DocumentRef[]; isLast?: boolean };
 
 const needsWork = ({ segments, backfillBelow, purge, untidy }: SearchIndexRow): boolean =>
@@ -105,11 +107,7 @@ export const indexer = ({ rows, transact }: StoreContext, stored: SegmentRows): 
   const work = async (writer: Writer, index: SearchIndexRow): Promise<Step> => {
     const run = runToMerge(index.segments);
     if (run) return merge(writer, index, run);
-    const queued = await rows.searchQueue
-      .find({ tenant: writer.tenant })
-      .sort({ at: -1 })
-      .limit(batchSize)
-      .toArray();
+    const queued = await pendingChanges(rows, batchSize, { tenant: writer.tenant });
     // Older work takes every other step, so that a steady stream of changes cannot starve it.
     if (queued.length === 0 || index.rev % 2 === 0) {
       if (index.purge) return purge(writer, index);
@@ -145,7 +143,7 @@ export const indexer = ({ rows, transact }: StoreContext, stored: SegmentRows): 
         { session },
       );
       if (matchedCount === 0) return false;
-      if (done.length > 0) await rows.searchQueue.deleteMany({ _id: { $in: done } }, { session });
+      await markIndexed(rows, session, done);
       await queueForIndex(
         rows,
         session,
@@ -167,7 +165,7 @@ export const indexer = ({ rows, transact }: StoreContext, stored: SegmentRows): 
   return async () => {
     const [indexes, queued, numbered] = await Promise.all([
       rows.searchIndexes.find().toArray(),
-      rows.searchQueue.distinct('tenant'),
+      pendingTenants(rows),
       newestNumbers(rows),
     ]);
     const tenants = new Set([

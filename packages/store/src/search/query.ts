@@ -6,6 +6,7 @@ import { synonymsIn } from '@perennial/domain/search/synonyms';
 import type { Collections } from '../core/collections.ts';
 import { hiddenFrom } from '../ticket/readers.ts';
 import { keyOf, readDocuments, refOf } from './documents.ts';
+import { pendingChanges } from './pending.ts';
 import type { SearchHit, SearchQuery, SearchRepository } from './port.ts';
 import { bucketOf, hashOf } from './postings.ts';
 import { type Ranking, rank, type Searched } from './rank.ts';
@@ -36,12 +37,8 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
     unreadable: ReadonlySet<string>,
   ): Promise<Ranking> => {
     const { tenant } = scope;
-    // The queue is read first: a change that leaves it meanwhile is in the segments.
-    const queued = await rows.searchQueue
-      .find({ tenant, at: { $gt: 0 } })
-      .sort({ at: -1 })
-      .limit(maxUnindexed)
-      .toArray();
+    // Read first: a change that is indexed meanwhile is in the segments.
+    const queued = await pendingChanges(rows, maxUnindexed, { tenant, withImports: false });
     const [index, changed] = await Promise.all([
       rows.searchIndexes.findOne({ _id: tenant, layout: { $in: readableLayouts } }),
       readDocuments(rows, tenant, queued, maxUnindexedLength),

@@ -1,13 +1,21 @@
 /** What other repositories call, inside their own transactions, to keep the index current. */
 import { randomUUID } from 'node:crypto';
-import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { changesSearch } from '@perennial/domain/search/ticket-text';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
+import { indexJobs, waitingJobs } from './pending.ts';
 import type { ArticleDocument } from './port.ts';
-import type { SearchQueueRow } from './row.ts';
+import type { IndexJob, PendingChange } from './row.ts';
 
-type Changed = Omit<SearchQueueRow, '_id' | 'at'> & { at?: number };
+type Changed = Omit<PendingChange, '_id' | 'at'> & { at?: number };
+
+export const indexJob = ({ tenant, kind, no, at = Date.now(), purge }: Changed, id: string): IndexJob => ({
+  _id: `index/${id}`,
+  ...waitingJobs,
+  tenant,
+  document: { kind, no },
+  createdAt: at,
+  ...(purge && { purge }),
+});
 
 export const queueForIndex = async (
   rows: Collections,
@@ -15,23 +23,9 @@ export const queueForIndex = async (
   changed: readonly Changed[],
 ): Promise<void> => {
   const unique = new Map(changed.map((one) => [`${one.tenant}/${one.kind}/${one.no}`, one]));
-  if (unique.size === 0) return;
-  const queued = [...unique.values()].map((one) => ({ _id: randomUUID(), at: Date.now(), ...one }));
-  await rows.searchQueue.insertMany(queued, { session });
+  const jobs = [...unique.values()].map((one) => indexJob(one, randomUUID()));
+  if (jobs.length > 0) await indexJobs(rows).insertMany(jobs, { session });
 };
-
-export const queueTickets = (
-  rows: Collections,
-  session: Session,
-  events: readonly { tenant: string; no: string; event: TicketEvent }[],
-): Promise<void> =>
-  queueForIndex(
-    rows,
-    session,
-    events
-      .filter(({ event }) => changesSearch(event))
-      .map(({ tenant, no }) => ({ tenant, kind: 'ticket', no })),
-  );
 
 /** Adds the article to the index, or replaces it. */
 export const putArticleDocument = async (

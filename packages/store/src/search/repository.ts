@@ -1,6 +1,7 @@
 import type { StoreContext } from '../core/context.ts';
 import { indexer } from './indexer.ts';
 import { paced } from './paced.ts';
+import { indexJobs, waitingJobs } from './pending.ts';
 import type { SearchRepository } from './port.ts';
 import { searchQuery } from './query.ts';
 import { segmentRows } from './segments.ts';
@@ -18,7 +19,7 @@ export const searchRepository = (store: StoreContext): SearchRepository => {
     async isIndexing(tenant) {
       const [backfilling, imported] = await Promise.all([
         rows.searchIndexes.findOne({ _id: tenant, backfillBelow: { $gt: 0 } }, { projection: { _id: 1 } }),
-        rows.searchQueue.findOne({ tenant, at: 0 }),
+        indexJobs(rows).findOne({ ...waitingJobs, createdAt: 0, tenant }),
       ]);
       return backfilling !== null || imported !== null;
     },

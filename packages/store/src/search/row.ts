@@ -50,14 +50,22 @@ export type SearchSegmentRow = {
 
 export type DocumentRef = { kind: SearchKind; no: string };
 
-/** A document that has changed. Rows are only inserted and deleted, so they never conflict with a ticket's transaction. */
-export type SearchQueueRow = DocumentRef & {
+/** `_id` is that of the event or the job. */
+export type PendingChange = DocumentRef & {
   _id: string;
   tenant: string;
   /** When it changed, or 0 for an imported ticket, which waits for all other changes. */
   at: number;
   /** Its older versions must be deleted, not only hidden. */
   purge?: true;
+};
+
+/** Its state keeps it from the relay. `createdAt` is the change's `at`. */
+export type IndexJob = Pick<PendingChange, '_id' | 'tenant' | 'purge'> & {
+  kind: 'index';
+  state: 'unindexed';
+  document: DocumentRef;
+  createdAt: number;
 };
 
 /** `{tenant}/{no}`. */

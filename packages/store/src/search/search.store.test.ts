@@ -10,9 +10,10 @@ import { contextOf } from '../core/bulk-client.ts';
 import { openClient } from '../core/client.ts';
 import { everyItem } from '../every-item.ts';
 import { maxWaitMs, paced } from './paced.ts';
+import { pendingChanges } from './pending.ts';
 import type { ArticleDocument, SearchQuery } from './port.ts';
 import { decodeTerm, hashOf } from './postings.ts';
-import { putArticleDocument, queueErased, removeArticleDocument } from './queue.ts';
+import { indexJob, putArticleDocument, queueErased, removeArticleDocument } from './queue.ts';
 
 const uri = freshDatabase();
 const store = openStore({ uri });
@@ -157,6 +158,12 @@ describe.each([
   });
 });
 
+/** As if they were from before the index. */
+const forgetChanges = async (tenant) => {
+  await rows.events.updateMany({ tenant }, { $unset: { unindexed: 1 } });
+  await rows.jobs.deleteMany({ tenant, kind: 'index' });
+};
+
 test('hidden text does not change the order of a customer’s results', async () => {
   const { as, open, post, find } = vendor();
   await open('alpha', 'one two');
@@ -195,7 +202,7 @@ test('a store without an index gets one, and a crashed indexer’s lease expires
   await open('盘点差异');
   await post(await open('旧工单'), '盘点已完成', 'public', true);
   await article('K-1', '盘点指南', '', 'public');
-  await rows.searchQueue.deleteMany({ tenant });
+  await forgetChanges(tenant);
   expect(await find('盘点')).toEqual([]);
   await indexAll();
   expect(await find('盘点')).toHaveLength(3);
@@ -219,7 +226,7 @@ test('long tickets are indexed a few at a time, by their newest text', async () 
     await post(no, `old${code}`, 'internal');
     await post(no, `${filler} ${code}`, 'internal');
   }
-  await rows.searchQueue.deleteMany({ tenant });
+  await forgetChanges(tenant);
   await indexAll();
   expect(await Promise.all(['aa11', 'bb22', 'cc33', 'oldaa11'].map((q) => find(q)))).toEqual([
     ['T-1001'],
@@ -310,10 +317,10 @@ test('a change waits for others to share its segment, but not for long, and an e
   const index = paced(rows, () => now, store.search.index);
   const waitingAfterPass = async () => {
     while ((await index()) === 0);
-    return rows.searchQueue.countDocuments();
+    return (await pendingChanges(rows, 99)).length;
   };
   await waitingAfterPass();
-  const { open } = vendor();
+  const { open, tenant } = vendor();
   await open('标签空白');
   expect(await waitingAfterPass()).toBe(1);
   now += 1_000;
@@ -321,6 +328,6 @@ test('a change waits for others to share its segment, but not for long, and an e
   now += maxWaitMs;
   expect(await waitingAfterPass()).toBe(0);
   await open('标签错位');
-  await rows.searchQueue.updateMany({}, { $set: { purge: true } });
+  await rows.jobs.insertOne(indexJob({ tenant, kind: 'ticket', no: 'T-1001', purge: true }, 'erased'));
   expect(await waitingAfterPass()).toBe(0);
 });

@@ -1,10 +1,12 @@
 /** A vendor's synonyms and names. They extend the query, so a change needs no new index. */
+
 import { builtInRows } from '@perennial/domain/register/built-in';
 import { synonymRow } from '@perennial/domain/register/schema';
 import type { Alternative } from '@perennial/domain/search/query';
 import { simplify } from '@perennial/domain/search/simplify';
 import { foldTerm } from '@perennial/domain/search/synonyms';
 import type { Collections } from '../core/collections.ts';
+import { cached } from '../reference/cache.ts';
 
 const maxSynonymRows = 2_000;
 const maxNames = 20_000;
@@ -13,16 +15,17 @@ const namesCacheMs = 5_000;
 const maxPinyinWords = 3;
 
 /** The active groups, folded. */
-export const readSynonyms = async (rows: Collections, tenant: string): Promise<string[][]> => {
-  const stored = await rows.registers
-    .find({ tenant, register: 'synonyms' })
-    .sort({ id: 1 })
-    .limit(maxSynonymRows)
-    .toArray();
-  const all = [...builtInRows('synonyms'), ...stored.map(({ row }) => synonymRow.parse(row))];
-  const byId = new Map(all.map((row) => [row.id, row]));
-  return [...byId.values()].filter(({ active }) => active).map(({ terms }) => terms.map(foldTerm));
-};
+export const readSynonyms = (rows: Collections, tenant: string): Promise<string[][]> =>
+  cached(rows, tenant, 'synonym-groups', async () => {
+    const stored = await rows.registers
+      .find({ tenant, register: 'synonyms' })
+      .sort({ id: 1 })
+      .limit(maxSynonymRows)
+      .toArray();
+    const all = [...builtInRows('synonyms'), ...stored.map(({ row }) => synonymRow.parse(row))];
+    const byId = new Map(all.map((row) => [row.id, row]));
+    return [...byId.values()].filter(({ active }) => active).map(({ terms }) => terms.map(foldTerm));
+  });
 
 const readNames = async (rows: Collections, tenant: string): Promise<string[]> => {
   const found: unknown[][] = await Promise.all([

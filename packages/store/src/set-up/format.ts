@@ -7,7 +7,9 @@ import { ensureCollections } from '../core/indexes.ts';
 import { restartSweeps } from '../erasure/restart-sweeps.ts';
 import { linkOriginals } from '../inbound/link-originals.ts';
 import { backfillJobs } from '../job/backfill.ts';
+import { mergeQueues } from './merge-queues.ts';
 import { StoreNotUsable } from './not-usable.ts';
+import { readStoreInfo } from './store-info.ts';
 
 /**
  * Raise it with every change that needs `setUp` to run on existing stores, such as a new index.
@@ -18,7 +20,8 @@ import { StoreNotUsable } from './not-usable.ts';
  * 8: has the watchdog's findings and the ids of applied commands. 9: has ledgers, opening positions and service plans.
  * 10: indexes ratings, due starts, and refiled tickets, whose breaches earn no credits.
  * 11: has the settings of older vendors and ticket rules, which no longer equal the schemas' defaults. Every customer has
- *     a ledger, and every payment an allocation.
+ *     a ledger, and every payment an allocation. `starts`, `notices` and `searchQueue` are part of `jobs`, and reference data
+ *     has a version.
  */
 export const storeFormat = 11;
 
@@ -30,7 +33,7 @@ export const oldestCompatibleFormat = 11;
 
 /** Returns undefined for a store that was never set up. @throws StoreNotUsable for a newer, incompatible format. */
 export const formatOf = async ({ rows }: StoreContext): Promise<number | undefined> => {
-  const { format, oldestCompatible } = (await rows.storeInfo.findOne({ _id: 'store' })) ?? {};
+  const { format, oldestCompatible } = (await readStoreInfo(rows)) ?? {};
   // The set-up of format 1 wrote this mark last.
   if (format === undefined) return (await rows.counters.findOne({ _id: archiveIndexMark })) ? 1 : undefined;
   if (Math.min(format, oldestCompatible ?? format) <= storeFormat) return format;
@@ -46,7 +49,10 @@ export const setUp = async (uri: string, context: StoreContext): Promise<void> =
   // The indexes of a newer format belong to the newer build.
   const format = (await formatOf(context)) ?? 0;
   if (format > storeFormat) return;
-  await withClient(uri, (client) => ensureCollections(client.db()));
+  await withClient(uri, async (client) => {
+    await ensureCollections(client.db());
+    await mergeQueues(client.db());
+  });
   await ensureArchiveIndex(context);
   if (format < 7) {
     // Loaded only here: its calendars and schemas would slow down the start of every backup.

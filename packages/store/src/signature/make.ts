@@ -1,9 +1,9 @@
 import { type Refusal, refusals } from '@perennial/domain/approval/rules';
 import type { Signature } from '@perennial/domain/signature/rules';
-import { traced } from '@perennial/domain/trace/context';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
+import { startJob, startJobs } from '../start/row.ts';
 import type { SignatureRepository } from './port.ts';
 import { type ChallengeRow, keyOf, signingEntry } from './row.ts';
 
@@ -75,9 +75,6 @@ export const makeSignature =
         signal: 'signed',
         args: [{ signature: id, requestId, target }],
       };
-      await rows.starts.insertOne(
-        { _id: wakeUpId, tenant, input, state: 'queued', dueAt, attempts: 0, createdAt: dueAt, ...traced() },
-        { session },
-      );
+      await startJobs(rows).insertOne(startJob({ id: wakeUpId, tenant, input, dueAt }), { session });
       return { made: true, wakeUpId };
     });

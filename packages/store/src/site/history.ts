@@ -8,7 +8,7 @@ import { notRefiled } from '../ticket/readers.ts';
 /** `before` is included. `module` leaves out the changes of other modules. */
 export type HistoryQuery = { before: number; limit: number; module?: string | undefined };
 
-type Place = { tenant: string; site: string };
+export type Place = { tenant: string; site: string };
 
 /** The latest start or end of the listed stages or phases. */
 const lastInstant = (list: string, field: string, names: readonly string[]): mongo.Document => ({
@@ -94,23 +94,24 @@ const migrations = (place: Place): mongo.Document[] => [
   },
 ];
 
-/** Newest first. One round trip, because every new ticket reads it. */
+/** A pipeline on the registers. Newest first. */
+export const historyPipeline = (rows: Collections, place: Place, query: HistoryQuery): mongo.Document[] => {
+  const { before, limit, module } = query;
+  return [
+    ...registered(place),
+    { $unionWith: { coll: rows.tickets.collectionName, pipeline: fixes(place, query) } },
+    { $unionWith: { coll: rows.archive.collectionName, pipeline: fixes(place, query) } },
+    { $unionWith: { coll: rows.siteUpgrades.collectionName, pipeline: upgrades(place) } },
+    { $unionWith: { coll: rows.migrations.collectionName, pipeline: migrations(place) } },
+    { $match: { at: { $lte: before }, ...(module && { module: { $in: [module, null] } }) } },
+    { $sort: { at: -1, no: -1 } },
+    { $limit: limit },
+  ];
+};
+
 export const readSiteHistory = (
   rows: Collections,
   place: Place,
   query: HistoryQuery,
-): Promise<SiteChange[]> => {
-  const { before, limit, module } = query;
-  return rows.registers
-    .aggregate<SiteChange>([
-      ...registered(place),
-      { $unionWith: { coll: rows.tickets.collectionName, pipeline: fixes(place, query) } },
-      { $unionWith: { coll: rows.archive.collectionName, pipeline: fixes(place, query) } },
-      { $unionWith: { coll: rows.siteUpgrades.collectionName, pipeline: upgrades(place) } },
-      { $unionWith: { coll: rows.migrations.collectionName, pipeline: migrations(place) } },
-      { $match: { at: { $lte: before }, ...(module && { module: { $in: [module, null] } }) } },
-      { $sort: { at: -1, no: -1 } },
-      { $limit: limit },
-    ])
-    .toArray();
-};
+): Promise<SiteChange[]> =>
+  rows.registers.aggregate<SiteChange>(historyPipeline(rows, place, query)).toArray();

@@ -1,85 +1,71 @@
 import { randomUUID } from 'node:crypto';
 import { batched } from '../core/batch.ts';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { failRow, leaseRowsFairly } from '../core/queue.ts';
-import type { StartOutbox, StartRow } from '../ports.ts';
+import type { StartOutbox } from './port.ts';
+import { type StartJob, startJob, startJobs, startKey, startOf } from './row.ts';
 
-const startOf = ({ _id, tenant, input, attempts, createdAt, traceparent }: Rows['starts']): StartRow => ({
-  id: _id,
-  workflowId: _id,
-  tenant,
-  input,
-  attempts,
-  createdAt,
-  ...(traceparent && { traceparent }),
-});
+const kind = 'start';
 
-export const startOutbox = ({ rows }: StoreContext): StartOutbox => {
-  const anyBefore = async (instant: number): Promise<boolean> => {
-    const found = await rows.starts.findOne(
-      { state: 'queued', createdAt: { $lt: instant } },
-      { projection: { _id: 1 }, hint: { state: 1, createdAt: 1 } },
-    );
-    return found !== null;
+/** A row is committed within this time of its `createdAt`, unless the store is in trouble itself. */
+const commitMs = 1_000;
+
+export const startOutbox = (context: StoreContext): StartOutbox => {
+  const jobs = startJobs(context.rows);
+  const oldestCreatedAt = async (): Promise<number> => {
+    const options = { sort: { createdAt: 1 }, projection: { _id: 0, createdAt: 1 } } as const;
+    return (await jobs.findOne({ kind, state: 'queued' }, options))?.createdAt ?? Infinity;
   };
-  // Everyone who opens a ticket asks, and usually nobody has waited: one answer serves all who ask at once.
-  const waiting = batched(async (instants: number[]): Promise<boolean[]> => {
-    if (!(await anyBefore(Math.max(...instants)))) return instants.map(() => false);
-    return Promise.all(instants.map(anyBefore));
+  /** Nothing that waits is older. Every opening asks about an earlier instant, and most need no query. */
+  let noneBefore = -Infinity;
+  const readOldest = batched(async (callers: null[]): Promise<number[]> => {
+    const asked = context.now();
+    const oldest = await oldestCreatedAt();
+    noneBefore = Math.min(oldest, asked - commitMs);
+    return callers.map(() => oldest);
   });
   const end = batched(async (ids: string[]): Promise<null[]> => {
-    await rows.starts.deleteMany({ _id: { $in: ids } });
+    // No sync of the journal: if a crash loses this, the start is only sent again.
+    await jobs.deleteMany({ _id: { $in: ids.map(startKey) } }, { writeConcern: { w: 1, journal: false } });
     return ids.map(() => null);
   });
-  const insert = batched(async (added: Rows['starts'][]): Promise<string[]> => {
-    await rows.starts.insertMany(added);
-    return added.map(({ _id }) => _id);
+  const insert = batched(async (added: StartJob[]): Promise<null[]> => {
+    await jobs.insertMany(added);
+    return added.map(() => null);
   });
   return {
-    signalLater: ({ tenant, dueAt, ...signal }) =>
-      insert({
-        _id: `${signal.workflowId}/later/${randomUUID()}`,
-        tenant,
-        input: { kind: 'signal', ...signal },
-        state: 'queued',
-        dueAt,
-        attempts: 0,
-        // The row counts as a backlog only once it is due.
-        createdAt: dueAt,
-      }),
+    async attach(relay) {
+      context.relay = relay;
+    },
+    async signalLater({ tenant, dueAt, ...signal }) {
+      const id = `${signal.workflowId}/later/${randomUUID()}`;
+      await insert({
+        ...startJob({ id, tenant, input: { kind: 'signal', ...signal }, dueAt }, {}),
+        leaseId: id,
+      });
+      return id;
+    },
     async hasDelayedSignal(workflowId) {
-      const prefix = `${workflowId}/later/`;
-      return (
-        (await rows.starts.findOne({ _id: { $gt: prefix, $lt: `${prefix}~` }, state: 'queued' })) !== null
-      );
+      const prefix = startKey(`${workflowId}/later/`);
+      return (await jobs.findOne({ _id: { $gt: prefix, $lt: `${prefix}~` }, state: 'queued' })) !== null;
     },
     async lease(now, leaseMs, limit) {
-      return (await leaseRowsFairly(rows.starts, now, leaseMs, limit)).map(startOf);
+      return (await leaseRowsFairly(jobs, now, leaseMs, limit, { only: { kind } })).map(startOf);
     },
     async done(id) {
       await end(id);
     },
-    async failed(id, error, retryAt, park) {
-      await failRow(rows.starts, id, { error, retryAt, park });
+    failed: (id, error, retryAt, park) => failRow(jobs, startKey(id), { error, retryAt, park }),
+    pending: async (id) => (await jobs.findOne({ _id: startKey(id) })) !== null,
+    isQueued: async (id) => (await jobs.findOne({ _id: startKey(id), state: 'queued' })) !== null,
+    async waitingSince(instant) {
+      if (instant <= noneBefore && noneBefore <= context.now()) return false;
+      return (await readOldest(null)) < instant;
     },
-    async pending(id) {
-      return (await rows.starts.findOne({ _id: id })) !== null;
-    },
-    isQueued: async (_id) => (await rows.starts.findOne({ _id, state: 'queued' })) !== null,
-    waitingSince: (instant) => waiting(instant),
-    async oldestAgeMs(now) {
-      const [oldest] = await rows.starts
-        .find({ state: 'queued' })
-        .sort({ createdAt: 1, _id: 1 })
-        .limit(1)
-        .project<{ createdAt: number }>({ createdAt: 1 })
-        .toArray();
-      return oldest ? Math.max(0, now - oldest.createdAt) : 0;
-    },
+    oldestAgeMs: async (now) => Math.max(0, now - (await oldestCreatedAt())),
     async parked(limit) {
-      const found = await rows.starts
-        .find({ state: 'parked' })
+      const found = await jobs
+        .find({ kind, state: 'parked' })
         .sort({ dueAt: 1, _id: 1 })
         .limit(limit)
         .toArray();

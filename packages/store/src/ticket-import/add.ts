@@ -5,6 +5,7 @@ import { type Entry, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf, sha256 } from '../core/hash.ts';
 import { queueForIndex } from '../search/queue.ts';
+import { startJob, startJobs } from '../start/row.ts';
 import { entriesOf } from '../ticket/audit-entry.ts';
 import { positionAt } from '../ticket/position.ts';
 import { restamp } from '../ticket/restamp.ts';
@@ -74,9 +75,8 @@ export const addImported =
       }
       if (open.length > 0) {
         await rows.tickets.insertMany(open, { session });
-        const queued = { tenant, state: 'queued' as const, dueAt: at, attempts: 0, createdAt: at };
-        await rows.starts.insertMany(
-          started.map(({ workflowId, start }) => ({ _id: workflowId, input: start, ...queued })),
+        await startJobs(rows).insertMany(
+          started.map(({ workflowId: id, start: input }) => startJob({ id, tenant, input, dueAt: at }, {})),
           { session },
         );
       }

@@ -7,15 +7,17 @@ import { requestKey } from './open.ts';
 
 export const claimKey =
   ({ rows, now }: StoreContext) =>
-  async (scope: Scope, key: string, bodyHash: string, no: string): Promise<void> => {
+  async (scope: Scope, key: string, bodyHash: string, no: string): Promise<boolean> => {
     const _id = requestKey(scope, key);
     const first = await rows.requests.findOneAndUpdate(
       { _id },
       { $setOnInsert: { bodyHash, no, createdAt: now(), expiresAt: requestKeyExpiry(now()) } },
-      { upsert: true },
+      // The command's own writes follow, and sync this one with them.
+      { upsert: true, writeConcern: { w: 1, journal: false } },
     );
     if (first && first.bodyHash !== bodyHash)
       throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
+    return !first;
   };
 
 export const releaseKey =

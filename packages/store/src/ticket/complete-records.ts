@@ -1,7 +1,9 @@
 /** Format 11: gives older tickets the names of their files, their last writer and the sources of their values. */
+
 import { openingFiles } from '@perennial/domain/ticket/message/rules';
 import { type Completion, completeSignal, type TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { StoreContext } from '../core/context.ts';
+import { startJob, startJobs } from '../start/row.ts';
 import { exchangeReader } from './exchanges.ts';
 import { positionAt } from './position.ts';
 
@@ -44,8 +46,8 @@ export const completeTickets = async ({ rows, now }: StoreContext): Promise<void
           signal: completeSignal,
           args: [Object.fromEntries(values)],
         };
-        const row = { tenant, input, state: 'queued' as const, dueAt: now(), attempts: 0, createdAt: now() };
-        await rows.starts.replaceOne({ _id: `${workflowId}/complete` }, row, { upsert: true });
+        const job = startJob({ id: `${workflowId}/complete`, tenant, input, dueAt: now() });
+        await startJobs(rows).replaceOne({ _id: job._id }, job, { upsert: true });
       }
       const fields = Object.fromEntries(values.map(([name, value]) => [`record.${name}`, value]));
       await collection.updateOne({ _id }, { $set: { ...fields, position: positionAt(now()) } });

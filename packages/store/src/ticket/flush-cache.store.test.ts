@@ -65,7 +65,7 @@ test('a row that was dropped meanwhile is written anew', async () => {
   const { flush, state } = await opened();
   await one.tickets.flush(flush(2));
   await raw.db().collection('tickets').deleteMany({});
-  expect(await one.tickets.flush(flush(3))).toEqual({ written: 1, stale: false });
+  expect(await one.tickets.flush(flush(3))).toMatchObject({ written: 1, stale: false });
   expect(await state()).toEqual({ title: 'view 3', events: [1, 2, 3], chain: { events: 3 } });
 });
 

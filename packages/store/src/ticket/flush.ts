@@ -1,13 +1,10 @@
 import type { RecordIdentity } from '@perennial/domain/flow/identity/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { withdrawalActor } from '@perennial/domain/ticket-import/rules';
-import { traced } from '@perennial/domain/trace/context';
 import type { mongo } from 'mongoose';
 import { indexArchived } from '../archive-index/write.ts';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
 import { type Heads, headId, readHeads } from '../audit/heads.ts';
-import { queueEvidence } from '../collector/queue.ts';
 import { batchedWrites, inRounds } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { isOutage } from '../core/outage.ts';
@@ -16,18 +13,18 @@ import { type News, takeBreaches } from '../credit/take-breaches.ts';
 import { changesUse, followAll } from '../entitlement/settle.ts';
 import { recordCommands } from '../flow/applied-commands.ts';
 import { requireContiguous, requireSameRecord, requireStored, withLaterRevision } from '../flow/conflicts.ts';
-import { followTickets } from '../paging/follow-tickets.ts';
 import type { TicketFlush } from '../ports.ts';
-import { queueTickets } from '../search/queue.ts';
+import { startKey } from '../start/row.ts';
 import { entriesOf } from './audit-entry.ts';
+import { type Plan, planEffects, writeEffects } from './effects.ts';
 import { type FlushCache, flushCache, type LastWrite } from './flush-cache.ts';
 import { positionAt } from './position.ts';
-import { queueRules } from './queue-rules.ts';
 import { restamp } from './restamp.ts';
 import { rowOf, type TicketRow, ticketKey } from './row.ts';
 import type { TicketDeps } from './ticket-deps.ts';
-import { combineByAction, eventRowOf, noticeRowOf } from './write-events.ts';
+import { newEventRowOf } from './write-events.ts';
 
+type PlannedFlush = TicketFlush & { plan: Plan };
 type Outcome = { written: number; stale: boolean; row: TicketRow; left?: LastWrite };
 type Seen = RecordIdentity & { rev: number; seq: number; archived: boolean };
 
@@ -149,7 +146,7 @@ const readState = async (
 /** Flushes of different tickets in one transaction: one commit reaches the disk for all of them. */
 const writeAll = (
   store: StoreContext,
-  flushes: TicketFlush[],
+  flushes: PlannedFlush[],
   deps: TicketDeps & { memory: FlushCache },
   budgetMs?: number,
 ): Promise<Outcome[]> =>
@@ -176,42 +173,29 @@ const writeAll = (
         .filter((d) => !d.stale)
         .map(({ flush, row, openRev }) => ({ row, archive: flush.archive, openRev })),
     );
-    const events = done.flatMap(({ flush: { record, workflowId, untold, trace }, missing }) =>
-      missing.map(({ commandId: _, ...event }) => ({
-        record,
-        event,
-        workflowId,
-        untold: untold || event.data.copied === true,
-        trace,
-      })),
+    const eventRows = done.flatMap(({ flush: { record, workflowId }, missing }) =>
+      missing.map(({ commandId: _, ...event }) => newEventRowOf(record, event, workflowId)),
     );
-    if (events.length > 0) {
-      const eventRows = events.map(({ record, event, workflowId }) => eventRowOf(record, event, workflowId));
+    if (eventRows.length > 0) {
       await rows.events.insertMany(eventRows, { session });
       await recordCommands(
         store,
         session,
         done.map(({ flush: { workflowId }, missing }) => ({ workflowId, events: missing })),
       );
-      await queueTickets(rows, session, eventRows);
-      const notices = events
-        .filter(({ untold, event }) => !untold && event.actor.id !== withdrawalActor.id)
-        .map(({ record, event, workflowId, trace }) => ({
-          ...noticeRowOf(record, event, workflowId, now()),
-          ...trace,
-        }));
-      if (notices.length > 0) await rows.notices.insertMany(combineByAction(notices), { session });
-      await followTickets(store, session, events);
-      await queueRules(store, session, events);
-      await queueEvidence(store, session, events);
+      await writeEffects(
+        store,
+        session,
+        done.map(({ flush, missing }) => ({ ...flush, events: missing })),
+      );
       const entries = done.flatMap(({ flush: { record, workflowId, runId }, missing }) =>
         entriesOf(record, missing, { workflowId, runId }),
       );
       await appendAudit(rows, session, entries, heads);
       await appendAudit(rows, session, await followContract(store, session, done, deps));
     }
-    const recoveryRows = flushes.flatMap(({ recoveryRow }) => recoveryRow ?? []);
-    if (recoveryRows.length > 0) await rows.starts.deleteMany({ _id: { $in: recoveryRows } }, { session });
+    const recoveryRows = flushes.flatMap(({ recoveryRow }) => (recoveryRow ? startKey(recoveryRow) : []));
+    if (recoveryRows.length > 0) await rows.jobs.deleteMany({ _id: { $in: recoveryRows } }, { session });
     return done.map(({ flush, missing, stale, row }) => {
       const head = heads.get(headId(streamOf(flush)));
       const left = !stale && !flush.archive && head ? { ...head, rev: row.rev } : undefined;
@@ -222,7 +206,7 @@ const writeAll = (
 /** Record and events of one flush, in one transaction. An older or repeated flush still adds the events that are missing. */
 export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
   const memory = flushCache();
-  const writeRound = async (round: TicketFlush[], budgetMs?: number): Promise<Outcome[]> => {
+  const writeRound = async (round: PlannedFlush[], budgetMs?: number): Promise<Outcome[]> => {
     const attempt = () => writeAll(store, round, { ...deps, memory }, budgetMs);
     try {
       return await attempt();
@@ -232,7 +216,7 @@ export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
       throw e;
     }
   };
-  const write = batchedWrites<TicketFlush, Promise<Outcome>>(async (flushes, budgetMs) => {
+  const write = batchedWrites<PlannedFlush, Promise<Outcome>>(async (flushes, budgetMs) => {
     const outcomes = new Map<TicketFlush, Outcome>();
     for (const round of inRounds(flushes, ({ workflowId }) => workflowId)) {
       const written = await writeRound(round, budgetMs);
@@ -249,7 +233,7 @@ export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
     return flushes.flatMap((flush) => outcomes.get(flush) ?? []).map((one) => restamped.then(() => one));
   }, isOutage);
   return async (flush: TicketFlush) => {
-    const { written, stale } = await write({ ...flush, trace: traced() });
-    return { written, stale };
+    const { written, stale, row } = await write({ ...flush, plan: await planEffects(store, deps, flush) });
+    return { written, stale, ...(!stale && { record: row.record }) };
   };
 };

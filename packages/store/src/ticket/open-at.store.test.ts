@@ -20,6 +20,9 @@ let client: mongoose.mongo.MongoClient;
 
 const rowAt = (number: number, site: string, state: TicketStateName = 'new', customer = 'acme') =>
   rowOf({ ...record, tenant, no: `T-${number}`, number, site, state, customer }, number);
+const contextOf = (vendor, site, maxTickets = 20) =>
+  store.tickets.siteContext(vendor, site, { before: 0, maxTickets });
+const runsAt = async (vendor, site) => (await contextOf(vendor, site)).runningWork;
 const numbers = (from: number, to: number, step: number): number[] =>
   Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, i) => from + i * step);
 
@@ -67,9 +70,9 @@ test('the runs at a site are those that are open and have reached it', async () 
     { tenant, site, upgrade: 'U-1002', open: true, state: 'blocked' },
     { tenant, site, upgrade: 'U-1003', open: true, state: 'planned' },
   ]);
-  expect(await store.tickets.runsAt(tenant, site)).toEqual([no, 'U-1002']);
-  expect(await store.tickets.runsAt(tenant, 'busy')).toEqual([]);
-  expect(await store.tickets.runsAt('south', site)).toEqual([]);
+  expect(await runsAt(tenant, site)).toEqual([no, 'U-1002']);
+  expect(await runsAt(tenant, 'busy')).toEqual([]);
+  expect(await runsAt('south', site)).toEqual([]);
 });
 
 test('a site has one history, newest first, of whatever changed it', async () => {

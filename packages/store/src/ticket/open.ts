@@ -1,8 +1,6 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import { type Traced, traced } from '@perennial/domain/trace/context';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
-import { queueEvidence } from '../collector/queue.ts';
 import { batchedWrites } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
@@ -10,22 +8,24 @@ import { isOutage } from '../core/outage.ts';
 import type { Session } from '../core/transaction.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { type Reserved, reserveAll } from '../entitlement/reserve.ts';
-import { followTickets } from '../paging/follow-tickets.ts';
 import type { OpenOutcome, OpenWrite } from '../ports.ts';
-import { queueTickets } from '../search/queue.ts';
+import { startLeaseMs } from '../start/port.ts';
+import { type StartJob, startJob, startJobs, startOf } from '../start/row.ts';
 import { entriesOf } from './audit-entry.ts';
+import { type Plan, planEffects, writeEffects } from './effects.ts';
 import type { KnownContracts } from './known-contracts.ts';
 import { positionAt } from './position.ts';
-import { queueRules } from './queue-rules.ts';
 import { restamp } from './restamp.ts';
 import { rowOf, type TicketRow, ticketKey } from './row.ts';
-import { eventRowOf, noticeRowOf } from './write-events.ts';
+import type { TicketDeps } from './ticket-deps.ts';
+import { newEventRowOf } from './write-events.ts';
 
 /** Namespaced, so that a customer's idempotency keys cannot collide with the vendor's. */
 export const requestKey = (scope: Scope, key: string): string =>
   `${scope.tenant}/${scope.customer ?? ''}/${key}`;
 
-type Opening = { scope: Scope; write: OpenWrite; trace: Traced };
+/** `isSentHere`: this process's relay sends its start. */
+type Opening = { scope: Scope; write: OpenWrite; plan: Plan; isSentHere: boolean };
 
 const requestIdOf = ({ scope, write: { request } }: Opening): string | undefined =>
   request && requestKey(scope, request.key);
@@ -47,7 +47,12 @@ const answerOf = async (
   return { kind: 'repeated', record: row.record };
 };
 
-/** Request key, ticket, event, audit, notice and workflow start: all of it or nothing. */
+const startJobOf = ({ write: { record, start }, plan, isSentHere }: Opening, now: number): StartJob => ({
+  ...startJob({ id: start.workflowId, tenant: record.tenant, input: start.input, dueAt: now }, plan.trace),
+  ...(isSentHere && { dueAt: now + startLeaseMs, leaseId: start.workflowId }),
+});
+
+/** Request key, ticket, event, audit and workflow start: all of it or nothing. */
 const insertAll = async (
   { rows, now }: StoreContext,
   session: Session,
@@ -73,30 +78,17 @@ const insertAll = async (
   if (requests.length > 0) await rows.requests.insertMany(requests, { session });
   const tickets = writes.map(({ record }) => rowOf(record, positionAt(now())));
   await rows.tickets.insertMany(tickets, { session });
-  const events = writes.map(({ record, event, start }) => eventRowOf(record, event, start.workflowId));
+  const events = writes.map(({ record, event, start }) => newEventRowOf(record, event, start.workflowId));
   await rows.events.insertMany(events, { session });
-  await queueTickets(rows, session, events);
-  const notices = openings.map(({ write: { record, event, start }, trace }) => ({
-    ...noticeRowOf(record, event, start.workflowId, now()),
-    ...trace,
-  }));
-  await rows.notices.insertMany(notices, { session });
   await queueDeliveries(
     rows,
     session,
     writes.flatMap(({ deliveries = [] }) => deliveries),
   );
-  const starts = openings.map(({ write: { record, start }, trace }) => ({
-    _id: start.workflowId,
-    tenant: record.tenant,
-    input: start.input,
-    ...trace,
-    state: 'queued' as const,
-    dueAt: now(),
-    attempts: 0,
-    createdAt: now(),
-  }));
-  await rows.starts.insertMany(starts, { session });
+  await startJobs(rows).insertMany(
+    openings.map((opening) => startJobOf(opening, now())),
+    { session },
+  );
   const entries = writes.flatMap(({ record, event, start: { workflowId } }) =>
     entriesOf(record, [event], { workflowId }),
   );
@@ -126,6 +118,12 @@ const causeOf = ({ scope: { actor, requestId }, write }: Opening, now: number) =
   cause: { workflowId: write.start.workflowId, requestId },
 });
 
+const isRefused = ({ refused }: Reserved, { write: { record } }: Opening): boolean =>
+  refused.has(ticketKey(record.tenant, record.no));
+
+const readRequests = async ({ rows }: StoreContext, session: Session, ids: string[]) =>
+  ids.length === 0 ? [] : rows.requests.find({ _id: { $in: ids } }, { session }).toArray();
+
 /** A refused opening stores nothing and does not affect the rest of the transaction. */
 const openFresh = async (
   store: StoreContext,
@@ -139,14 +137,18 @@ const openFresh = async (
     fresh.map((opening) => ({ record: opening.write.record, cause: causeOf(opening, store.now()) })),
     contractOf,
   );
-  const accepted = fresh.filter(
-    ({ write: { record } }) => !reserved.refused.has(ticketKey(record.tenant, record.no)),
-  );
+  const accepted = fresh.filter((opening) => !isRefused(reserved, opening));
   const opened = accepted.length === 0 ? [] : await insertAll(store, session, accepted, reserved.entries);
-  const writes = accepted.map(({ write }) => write);
-  await followTickets(store, session, writes);
-  await queueRules(store, session, writes);
-  await queueEvidence(store, session, writes);
+  await writeEffects(
+    store,
+    session,
+    accepted.map(({ write: { record, event, start }, plan }) => ({
+      workflowId: start.workflowId,
+      record,
+      events: [event],
+      plan,
+    })),
+  );
   return { reserved, opened };
 };
 
@@ -158,38 +160,46 @@ const openAll = async (
   budgetMs?: number,
 ): Promise<{ answers: OpenOutcome[]; opened: TicketRow[] }> => {
   const contractOf = await known(openings.map((o) => o.write.record));
+  // Callers have just looked for their keys. A repeat that came in between is a duplicate key, and the retry reads it.
+  let isAfterCheck = true;
   return store.transact(async (session) => {
-    const ids = openings.flatMap((o) => requestIdOf(o) ?? []);
-    const found =
-      ids.length === 0 ? [] : await store.rows.requests.find({ _id: { $in: ids } }, { session }).toArray();
+    const ids = isAfterCheck ? [] : openings.flatMap((o) => requestIdOf(o) ?? []);
+    isAfterCheck = false;
+    const found = await readRequests(store, session, ids);
     const stored = new Map<string, First>(found.map((r) => [r._id, r]));
-    const fresh: Opening[] = [];
-    const mine = new Map<string, OpenWrite>();
-    const outcomes = openings.map((opening): ((reserved: Reserved) => Promise<OpenOutcome>) => {
-      const { write } = opening;
-      const id = requestIdOf(opening);
-      const first = id === undefined ? undefined : stored.get(id);
-      if (first) return () => answerOf(store, session, opening, first);
-      const before = id === undefined ? undefined : mine.get(id);
-      if (before) return async (reserved) => sameAs(before, write, outcomeOf(reserved, before));
-      if (id !== undefined) mine.set(id, write);
-      fresh.push(opening);
-      return async (reserved) => outcomeOf(reserved, write);
-    });
+    const storedOf = (opening: Opening): First | undefined => stored.get(requestIdOf(opening) ?? '');
+    const firstOf = (opening: Opening): Opening =>
+      (opening.write.request && openings.find((o) => requestIdOf(o) === requestIdOf(opening))) ?? opening;
+    const fresh = openings.filter((opening) => !storedOf(opening) && firstOf(opening) === opening);
     const { reserved, opened } = await openFresh(store, session, fresh, contractOf);
+    // A refused opening inserts no key. It may be the repeat of the one that took the last unit.
+    const refusedIds = fresh.filter((o) => isRefused(reserved, o)).flatMap((o) => requestIdOf(o) ?? []);
+    for (const row of await readRequests(store, session, refusedIds)) stored.set(row._id, row);
     const answers: OpenOutcome[] = [];
-    for (const answer of outcomes) answers.push(await answer(reserved));
+    for (const opening of openings) {
+      const [known, { write }] = [storedOf(opening), firstOf(opening)];
+      const outcome = outcomeOf(reserved, write);
+      if (known) answers.push(await answerOf(store, session, opening, known));
+      else answers.push(write === opening.write ? outcome : sameAs(write, opening.write, outcome));
+    }
     return { answers, opened };
   }, budgetMs);
 };
 
-export const openTicket = (store: StoreContext, { contractOf }: { contractOf: KnownContracts }) => {
+export const openTicket = (store: StoreContext, deps: TicketDeps) => {
   const open = batchedWrites<Opening, Promise<OpenOutcome>>(async (openings, budgetMs) => {
-    const { answers, opened } = await openAll(store, contractOf, openings, budgetMs);
+    const { answers, opened } = await openAll(store, deps.contractOf, openings, budgetMs);
     // Callers wait for the restamp; the next batch does not.
     const restamped = restamp(store, opened);
     return answers.map((answer) => restamped.then(() => answer));
   }, isOutage);
-  return async (scope: Scope, write: OpenWrite): Promise<OpenOutcome> =>
-    open({ scope, write, trace: traced() });
+  return async (scope: Scope, write: OpenWrite): Promise<OpenOutcome> => {
+    const { record, event, start } = write;
+    const plan = await planEffects(store, deps, { workflowId: start.workflowId, record, events: [event] });
+    const relay = store.relay?.hasRoom() ? store.relay : undefined;
+    const opening = { scope, write, plan, isSentHere: relay !== undefined };
+    const outcome = await open(opening);
+    if (outcome.kind === 'created') relay?.send(startOf(startJobOf(opening, store.now())));
+    return outcome;
+  };
 };

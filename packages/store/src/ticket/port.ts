@@ -7,10 +7,10 @@ import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level, TicketStateName } from '@perennial/domain/ticket/rules';
 import type { TicketDeadline } from '@perennial/domain/ticket/scheduling/rules';
-import type { Traced } from '@perennial/domain/trace/context';
 import type { Page } from '../core/page.ts';
 import type { Delivery } from '../delivery/port.ts';
 import type { EntitlementRefusal, TicketEntitlement } from '../entitlement/port.ts';
+import type { SiteContext, SiteContextQuery } from '../site/context.ts';
 import type { HistoryQuery } from '../site/history.ts';
 import type { GuessCount } from './count-guesses.ts';
 
@@ -71,10 +71,8 @@ export type TicketFlush = {
   untold?: true;
   /** Throw `MissingEvents` instead of leaving a gap in the ticket's events. */
   contiguous?: true;
-  /** The caller's row in the start outbox, which is deleted in the same transaction. */
+  /** The caller's delayed signal, which is deleted in the same transaction. */
   recoveryRow?: string;
-  /** Set by the repository before the flush joins a batch. */
-  trace?: Traced;
 };
 
 export interface TicketRepository {
@@ -88,26 +86,28 @@ export interface TicketRepository {
   /** The request first made with this Idempotency-Key in the last 30 days. */
   findRequest(scope: Scope, key: string): Promise<{ bodyHash: string; no: string } | undefined>;
   /**
-   * Binds a key to one command body for 30 days. Idempotent.
+   * Binds a key to one command body for 30 days. Idempotent. Returns whether the key is new.
    * @throws DomainError `idempotency.conflict` if it is bound to another body.
    */
-  claimKey(scope: Scope, key: string, bodyHash: string, no: string): Promise<void>;
+  claimKey(scope: Scope, key: string, bodyHash: string, no: string): Promise<boolean>;
   /** Notes that `no` is being merged into `into`. Returns false if the merges under way lead from there back to it. */
   claimMerge(scope: Scope, no: string, into: string): Promise<boolean>;
   /** Releases the key of a refused command, unless it has since been bound to another body. */
   releaseKey(scope: Scope, key: string, bodyHash: string): Promise<void>;
   /**
-   * Row and events in one transaction. Scope-free: the record carries its tenant.
+   * Row and events in one transaction. Scope-free: the record carries its tenant. Returns the record if it was written.
    * @throws ForeignRecord if the store has another ticket under this number.
    */
-  flush(flush: TicketFlush): Promise<{ written: number; stale: boolean }>;
+  flush(flush: TicketFlush): Promise<{ written: number; stale: boolean; record?: TicketRecord }>;
   /** Undefined when absent or outside the scope. Looks in the archive too. */
   get(scope: Scope, no: string): Promise<{ record: TicketRecord; archived: boolean } | undefined>;
+  /** Whether `get` would return this ticket, which was read for the vendor. */
+  isReadable(scope: Scope, ticket: TicketRecord): Promise<boolean>;
   list(scope: Scope, filter: TicketFilter): Promise<Page<TicketRecord>>;
   /** Numbers of the tickets at a site that are neither closed nor cancelled, newest first. */
   openAt(scope: Scope, site: string, limit: number): Promise<string[]>;
-  /** Numbers of the migrations and upgrades that are under way at a site. */
-  runsAt(tenant: string, site: string): Promise<string[]>;
+  /** Scope-free. What a new ticket notes of its site. */
+  siteContext(tenant: string, site: string, query: SiteContextQuery): Promise<SiteContext>;
   /** Scope-free. The site's changes, upgrades, migrations and tickets' fixes, newest first. */
   changesAt(tenant: string, site: string, query: HistoryQuery): Promise<SiteChange[]>;
   /** Scope-free. What became of the guesses about the tickets that were opened since then. */

@@ -2,6 +2,7 @@ import { isWithinPeriod } from '@perennial/domain/access/period';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
 import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
 import { rowsById, sharedRead } from '../core/batch.ts';
@@ -11,6 +12,8 @@ import { asIs, inPeriod } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import { erasedFromFlush } from '../erasure/open-tickets.ts';
 import type { TicketRepository } from '../ports.ts';
+import { withReferenceData } from '../reference/unit.ts';
+import { readOpenTickets, readSiteContext } from '../site/context.ts';
 import { readSiteHistory } from '../site/history.ts';
 import { claimKey, releaseKey } from './claim-key.ts';
 import { claimMerge } from './claim-merge.ts';
@@ -19,7 +22,6 @@ import { flushTicket } from './flush.ts';
 import { listTickets } from './list.ts';
 import { numberAllocator } from './number.ts';
 import { openTicket, requestKey } from './open.ts';
-import { openAt, runsAt } from './open-at.ts';
 import { settled } from './position.ts';
 import { readableAmong, readableBy, staffOnlyTickets } from './readers.ts';
 import { recoverOpening } from './recover-opening.ts';
@@ -34,14 +36,18 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
   const { rows, now } = store;
   const requestRow = rowsById((ids) => rows.requests.find({ _id: { $in: ids } }).toArray());
   const ticketRow = rowsById((ids) => rows.tickets.find({ _id: { $in: ids } }).toArray());
-  const visible = async (scope: Scope, row: TicketRow | null | undefined): Promise<TicketRow | undefined> => {
-    if (!row || !isWithinPeriod(scope, row.openedAt)) return undefined;
-    if (scope.customer === undefined) return row;
+  const isReadable = async (
+    scope: Scope,
+    { no, openedAt, state, customer }: TicketRecord,
+  ): Promise<boolean> => {
+    if (!isWithinPeriod(scope, openedAt)) return false;
+    if (scope.customer === undefined) return true;
     // The usual case needs no query.
-    if (!scope.siteContact && row.state !== 'cancelled')
-      return row.customer === scope.customer ? row : undefined;
-    return (await readableAmong(rows, scope, [row.record.no])).length > 0 ? row : undefined;
+    if (!scope.siteContact && state !== 'cancelled') return customer === scope.customer;
+    return (await readableAmong(rows, scope, [no])).length > 0;
   };
+  const visible = async (scope: Scope, row: TicketRow | null | undefined): Promise<TicketRow | undefined> =>
+    row && (await isReadable(scope, row.record)) ? row : undefined;
   const find = async (scope: Scope, no: string) => {
     const _id = ticketKey(scope.tenant, no);
     const open = await visible(scope, await ticketRow(_id));
@@ -73,11 +79,12 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
     claimKey: claimKey(store),
     claimMerge: claimMerge(store),
     releaseKey: releaseKey(store),
-    flush: async (given) => flush(await withoutErased(given)),
+    flush: (given) => withReferenceData(async () => flush(await withoutErased(given))),
     get: find,
+    isReadable,
     list: listTickets(store),
-    openAt: openAt(store),
-    runsAt: runsAt(store),
+    openAt: (scope, site, limit) => readOpenTickets(rows, scope, site, limit),
+    siteContext: (tenant, site, query) => readSiteContext(rows, { tenant, site }, query),
     changesAt: (tenant, site, query) => readSiteHistory(rows, { tenant, site }, query),
     countGuesses: (tenant, since) => countGuesses(rows, tenant, since),
     async timeline(scope, no, { limit, cursor }) {

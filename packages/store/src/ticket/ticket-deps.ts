@@ -1,5 +1,12 @@
-import type { CalendarRepository } from '../ports.ts';
+import type { CalendarRepository } from '../calendar/port.ts';
+import type { Delivery } from '../delivery/port.ts';
+import type { Notice } from '../notice/port.ts';
 import type { KnownContracts } from './known-contracts.ts';
 
 /** Lookups needed to open and flush tickets. */
-export type TicketDeps = { calendars: Pick<CalendarRepository, 'lookup'>; contractOf: KnownContracts };
+export type TicketDeps = {
+  calendars: Pick<CalendarRepository, 'lookup'>;
+  contractOf: KnownContracts;
+  /** Returns undefined if it fails, so that no ticket is refused for its mail. Then, or without it, jobs write them. */
+  deliveriesOf?: ((notices: Notice[]) => Promise<Delivery[] | undefined>) | undefined;
+};

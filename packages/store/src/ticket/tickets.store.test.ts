@@ -95,7 +95,7 @@ test('concurrently allocated numbers are unique, including the first ones', asyn
 test('a repeated flush changes nothing, an older one only adds what is missing', async () => {
   const t = given();
   await open(t);
-  expect(await flush(t, 3)).toEqual({ written: 1, stale: false });
+  expect(await flush(t, 3)).toMatchObject({ written: 1, stale: false });
   expect(await flush(t, 3)).toEqual({ written: 0, stale: true });
   expect((await store.tickets.get(t.scope, t.record.no))?.record.rev).toBe(3);
   const { items } = await store.tickets.timeline(t.scope, t.record.no, { limit: 10 });

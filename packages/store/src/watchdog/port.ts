@@ -58,6 +58,9 @@ export interface WatchdogRepository {
   open(kind: WatchedKind, limit?: number, after?: string): Promise<string[]>;
   /** Tickets whose next deadline is before the instant, longest overdue first. */
   overdue(level: Level, before: number, limit: number): Promise<string[]>;
+  isAnyOverdue(before: number): Promise<boolean>;
+  /** Those with a stall. */
+  stalledTenants(): Promise<string[]>;
   /** The vendors that have an open record or a stall. */
   tenants(): Promise<string[]>;
   /** Asks the watchdog to examine the workflow in its next pass. */

@@ -1,3 +1,4 @@
+import { levels } from '@perennial/domain/ticket/rules';
 import { hasCode } from '../core/bulk-client.ts';
 import type { StoreContext } from '../core/context.ts';
 import {
@@ -68,6 +69,11 @@ export const watchdogRepository = ({ rows, now }: StoreContext): WatchdogReposit
       .toArray();
     return found.map(({ _id }) => `ticket/${_id}`);
   },
+  async isAnyOverdue(before) {
+    const filter = { 'level': { $in: levels }, 'record.nextDeadline': { $lt: before } };
+    return (await rows.tickets.findOne(filter, idOnly)) !== null;
+  },
+  stalledTenants: () => rows.stalls.distinct('tenant'),
   async tenants() {
     const found: string[][] = await Promise.all(
       watchedKinds.map((kind) => rows[collections[kind]].distinct('tenant', openFilter(kind))),
@@ -87,6 +93,7 @@ export const watchdogRepository = ({ rows, now }: StoreContext): WatchdogReposit
     return row ? stallOf(row) : undefined;
   },
   async sampleStalls(size) {
+    if (!(await rows.stalls.findOne({}, idOnly))) return [];
     const sample = (isActive: boolean) =>
       rows.stalls
         .aggregate<StallRow>([{ $match: { since: { $exists: isActive } } }, { $sample: { size } }])

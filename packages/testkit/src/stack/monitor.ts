@@ -1,6 +1,6 @@
 /**
  * Watches what the driver sends: a transaction that writes business rows also writes their audit event, and no such
- * row is written outside of one. What needs neither is listed here with its reason.
+ * row is written outside of one. One that writes reference data renews its version. What needs neither is listed here with its reason.
  */
 import type { Rows } from '@perennial/store/core/collections';
 
@@ -11,7 +11,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
   archiveIndex: 'says nothing that the archive does not, and is made from it anew at any time',
   searchIndexes: 'derived from tickets and articles, and rebuilt from them at any time',
   searchSegments: 'as searchIndexes',
-  searchQueue: 'as searchIndexes',
+  referenceVersions: 'says only that reference data has changed',
   searchArticles: 'a copy of the published text, written with the audited change of the article',
   inboxMarks: 'what one person has snoozed or read; changes no record, and expires',
   searchMisses: 'usage statistics that expire',
@@ -21,9 +21,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
   requests: 'remembers Idempotency-Keys for 30 days: says nothing that its ticket does not',
   suspects: 'the watchdog’s queue',
   stalls: 'the watchdog’s findings, which change no record',
-  starts: 'outbox: leases and attempts; the row goes in with the audited change it belongs to',
-  notices: 'outbox, as starts',
-  migrationIssues: 'outbox, as starts: it follows from the run, and each ticket has its own trail',
+  migrationIssues: 'outbox, as jobs: it follows from the run, and each ticket has its own trail',
   calls: 'what the phone system reported; a logged call is audited with its ticket',
   inbound: 'a queue: its ticket has its own trail, and what an agent decides is audited where it is done',
   pagings:
@@ -40,8 +38,8 @@ export const exempt: { readonly [name in Collection]?: string } = {
   outages: 'derived from monitorStates; its ticket has its own trail',
   alerts: 'remembers the ticket of each alert, which has its own trail',
   drifts: 'remembers that a ticket was opened, which has its own trail',
-  jobs: 'outbox, as starts: a job is queued with its subject, which has its own trail',
-  protectionJobs: 'outbox, as starts: it is queued with its drill or review, which has its own trail',
+  jobs: 'outbox: a job is queued with its subject, which has its own trail',
+  protectionJobs: 'outbox, as jobs: it is queued with its drill or review, which has its own trail',
   agentTasks: 'a mailbox: what is run at a site is audited with its upgrade',
   invariantRows: 'explains a difference; the fingerprint that decides is in the audited record',
   siteSurveys: 'what was last seen at a site; an upgrade’s coverage is in its audited evidence',
@@ -113,6 +111,7 @@ export const exemptFields: { readonly [name in Collection]?: { fields: readonly 
   },
   sourceUploads: { fields: ['file.received'], why: 'progress between the events of its start and its end' },
   sealKeys: { fields: ['signedSize'], why: 'a lock against signing during a rotation' },
+  events: { fields: ['unindexed'], why: 'whether the search index has the event' },
   agents: { fields: ['seenAt', 'platform'], why: 'as sessions' },
   sessions: { fields: ['seenAt'], why: 'when somebody was last there decides nothing that is recorded' },
   tickets: {
@@ -137,7 +136,23 @@ export const readModels: { readonly [name in Collection]?: { drop: boolean; why:
 
 /** As the driver's command monitoring gives it. */
 export type Started = { commandName: string; command: { readonly [name: string]: unknown } };
-export type Fault = { collections: string[]; why: 'outside a transaction' | 'without its audit event' };
+export type Fault = {
+  collections: string[];
+  why: 'outside a transaction' | 'without its audit event' | 'without a new version';
+};
+
+/** What `store/reference/cache.ts` holds. A transaction that writes to one of these must renew the version. */
+const referenceData: readonly string[] = [
+  'registers',
+  'contracts',
+  'grants',
+  'training',
+  'keys',
+  'channels',
+  'senderLinks',
+  'ticketRules',
+  'erasures',
+] satisfies Collection[];
 
 const isObject = (value: unknown): value is { [name: string]: unknown } =>
   typeof value === 'object' && value !== null;
@@ -149,7 +164,7 @@ const isQuiet = (name: string, command: Started['command']): boolean => {
   return command.updates.every(
     ({ u }: { u: unknown }) =>
       isObject(u) &&
-      '$set' in u &&
+      ('$set' in u || '$unset' in u) &&
       Object.entries(u).every(
         ([operator, fields]) =>
           ['$set', '$unset'].includes(operator) &&
@@ -191,6 +206,9 @@ export const createMonitor = () => {
     if (commandName !== 'commitTransaction' && commandName !== 'abortTransaction') return;
     const { written: names, looked } = transactionOf(id);
     open.delete(id);
+    const changed = referenceData.filter((name) => names.has(name));
+    if (commandName === 'commitTransaction' && changed.length > 0 && !names.has('referenceVersions'))
+      faults.push({ collections: changed, why: 'without a new version' });
     const business = judged(names).filter((name) => !looked || !isReadModel(name));
     if (commandName === 'commitTransaction' && business.length > 0 && !names.has('audit'))
       faults.push({ collections: business, why: 'without its audit event' });

@@ -15,11 +15,13 @@ const outbox = (ids: string[]) => {
       { id, workflowId: id, tenant: 'north', input: {}, attempts: 0, createdAt: 0, dueAt: 0 },
     ]),
   );
+  const local = {};
   const starts: StartOutbox = {
-    lease: async (now, leaseMs, limit) => {
+    attach: async (relay) => void Object.assign(local, relay),
+    lease: async (now, _leaseMs, limit) => {
       const due = [...rows.values()].filter((r) => r.parked === undefined && r.dueAt <= now).slice(0, limit);
-      for (const row of due) row.dueAt = now + leaseMs;
-      return due.map(({ dueAt: _, parked: __, ...row }) => row);
+      for (const row of due) row.dueAt = now + 8_000;
+      return due.map(({ dueAt: _, parked: __, ...row }) => ({ kind: 'start', ...row }));
     },
     done: async (id) => void rows.delete(id),
     failed: async (id, error, retryAt, park) => {
@@ -32,11 +34,11 @@ const outbox = (ids: string[]) => {
     oldestAgeMs: async () => 0,
     parked: async () => [],
   };
-  return { rows, starts };
+  return { rows, starts, local };
 };
 
 const world = (ids: string[], start: RelayDeps['start']) => {
-  const { rows, starts } = outbox(ids);
+  const { rows, starts, local } = outbox(ids);
   const clock = { now: 0 };
   const listeners = [];
   const queues = {
@@ -44,17 +46,16 @@ const world = (ids: string[], start: RelayDeps['start']) => {
       listeners.push(listener);
       return { isLive: () => true, stop: async () => {} };
     },
-    dueInMs: async () => Infinity,
+    dueInMs: async () => Math.max(0, Math.min(...[...rows.values()].map(({ dueAt }) => dueAt)) - clock.now),
   };
   const deps = {
-    starts,
-    queues,
+    store: { starts, queues, jobs: { lease: (...args) => starts.lease(...args) } },
     start,
     isTransient: (e) => e instanceof Away,
     now: () => clock.now,
     logger: createLogger('relay', 'silent'),
   };
-  return { rows, clock, deps, listeners };
+  return { rows, clock, deps, listeners, local };
 };
 
 /** Turns for a virtual hour. */
@@ -114,9 +115,9 @@ test('an outage before does not count against a row that then fails for itself',
 
 test('a row whose end could not be written is started again, which is harmless', async () => {
   const w = world(['a'], async () => undefined);
-  const { done } = w.deps.starts;
+  const { done } = w.deps.store.starts;
   let broken = true;
-  w.deps.starts.done = async (id) => {
+  w.deps.store.starts.done = async (id) => {
     if (broken) throw new Away('store away');
     await done(id);
   };
@@ -147,9 +148,9 @@ test('a woken relay turns at once, and stops when told', async () => {
 test('an outbox that cannot be read is tried again', async () => {
   const started: string[] = [];
   const w = world(['a'], async ({ id }) => void started.push(id));
-  const { lease } = w.deps.starts;
+  const { lease } = w.deps.store.starts;
   let failures = 2;
-  w.deps.starts.lease = async (...args) => {
+  w.deps.store.starts.lease = async (...args) => {
     if (failures > 0) {
       failures -= 1;
       throw new Away('store away');
@@ -159,4 +160,16 @@ test('an outbox that cannot be read is tried again', async () => {
   const relay = runRelay(w.deps, 1);
   await expect.poll(() => started).toEqual(['a']);
   await relay.stop();
+});
+
+test('a ticket that is opened here starts at once, until four starts are waiting for the server', async () => {
+  const server = Promise.withResolvers();
+  const w = world(['a', 'b', 'c', 'd'], () => server.promise);
+  for (const row of w.rows.values()) row.dueAt = 8_000;
+  const relay = runRelay(w.deps, 3_600_000);
+  const rooms = [...w.rows.values()].map((row) => [w.local.hasRoom(), w.local.send(row)][0]);
+  expect([...rooms, w.local.hasRoom()]).toEqual([true, true, true, true, false]);
+  server.resolve();
+  await relay.stop();
+  expect(w.rows.size).toBe(0);
 });

@@ -25,7 +25,8 @@ afterAll(async () => {
 /** Numbers begin anew in every database, workflow ids are shared by the whole server: the id is made unique. */
 const relayTo = ({ client }: Pick<Temporal, 'client'>, mark: string) =>
   relayOnce({
-    starts: world.store.starts,
+    store: world.store,
+    startJob: async () => {},
     start: (row) => startRow(client, 'http://intake')({ ...row, workflowId: `${row.workflowId}/${mark}` }),
     isTransient,
     now: () => world.clock.now,

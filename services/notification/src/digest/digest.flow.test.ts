@@ -44,7 +44,7 @@ beforeAll(async () => {
   await store.approvals.request(scope, approval, { workflowIdOf: (no) => `approval/${tenant}/${no}` });
   const key = await store.seals.key(tenant, randomBytes(32));
   while ((await store.seals.seal(tenant, key, { holder: 'one', leaseMs: 60_000 })).sealed > 0);
-  note = (await store.seals.sign(tenant, key)) ?? expect.fail('nothing was signed');
+  note = (await store.seals.checkpoint(tenant)) ?? expect.fail('nothing was signed');
 });
 afterAll(() => store.close());
 

@@ -1,4 +1,4 @@
-/** Turns events into deliveries and deliveries into letters. At least once: a repeat carries the same key. */
+/** Sends deliveries, and writes those that an event's writer has left to a job. At least once: a repeat carries the same key. */
 
 import { DeliveryFailed } from '@perennial/channels/port';
 import type { Channels } from '@perennial/channels/registry';
@@ -19,7 +19,7 @@ import type { DeliveryFailure } from '@perennial/store/delivery/port';
 import type { NotificationQueue } from '@perennial/store/health/repository';
 import type { NoticeRow } from '@perennial/store/notice/port';
 import type { Delivery } from '@perennial/store/ports';
-import { readingOnce } from '@perennial/store/reading-once';
+import { withReferenceData } from '@perennial/store/reference/unit';
 import { fallBackAfterMs, maxBackOffMs, retryPauseMs, retryPeriodMs } from './back-off.ts';
 import { type DisableStore, disableWebhook } from './disable-webhook.ts';
 import { type ErasedStore, reportUnsent, withErasuresInWords } from './erased.ts';
@@ -72,11 +72,10 @@ const expandOne = async (deps: DispatchDeps, row: NoticeRow, span: Span): Promis
 /** Expands the waiting events, and returns their number. Access is tested again when each delivery is sent. */
 export const expandOnce = async (deps: DispatchDeps): Promise<number> => {
   const rows = await deps.store.notices.lease(deps.now(), noticeLeaseMs, 50);
-  const batch = { ...deps, store: readingOnce(deps.store) };
   for (const row of rows) {
     const attributes = { ...workflowIdAttribute(row.workflowId), 'perennial.event': row.event.kind };
     await inSpan('expand event', { kind: 'CONSUMER', parent: row.traceparent, attributes }, (span) =>
-      expandOne(batch, row, span),
+      withReferenceData(() => expandOne(deps, row, span)),
     );
   }
   deps.onProgress?.('notices');
@@ -195,7 +194,7 @@ const sendInSpan = (deps: DispatchDeps, pauses: Pauses, delivery: Delivery): Pro
     'perennial.attempt': attempts + 1,
   };
   return inSpan(`deliver ${channel}`, { kind: 'CLIENT', parent, attributes }, (span) =>
-    sendOne(deps, pauses, delivery, span),
+    withReferenceData(() => sendOne(deps, pauses, delivery, span)),
   );
 };
 
@@ -236,7 +235,7 @@ export const runDispatcher = (deps: DispatchDeps, intervalMs = 250): Pick<Poller
   const run = (queue: NotificationQueue, once: () => Promise<number>): Poller =>
     poll({
       work: () => once().then(() => queues.dueInMs(queue)),
-      wakeUps: queues.wakeUps(queue),
+      wakeUps: queues.wakeUps(queue === 'notices' ? 'jobs' : queue),
       intervalMs,
       onError: (err) => deps.logger.warn({ err, queue }, 'failed to read the delivery queue; will retry'),
     });

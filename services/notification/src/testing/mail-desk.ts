@@ -1,8 +1,10 @@
 /** Intake, paging and the dispatcher on one store, with the mail that they send and a way to answer it. */
+
 import { draftOfMail } from '@perennial/features/email/actions/draft';
 import { receiveInbound } from '@perennial/features/inbound/actions/receive';
 import { openInbox } from '@perennial/features/inbound/api/testing/inbox';
 import { pageNext } from '@perennial/features/paging/actions/step';
+import { deliveryWriter } from '@perennial/features/ticket/notices/expand';
 import { rawMail } from '@perennial/testkit/channels/raw-mail';
 import { expandOnce, sendOnce } from '../dispatch/dispatch.ts';
 import { composeMail } from '../email/compose.ts';
@@ -20,6 +22,7 @@ export const openMailDesk = async () => {
   const posts = [];
   const webhook = { deliver: async (message) => void posts.push(message) };
   const deps = { ...box.deps, master, consoleUrl, intakeUrl: '', channels: { email, webhook } };
+  box.world.letters.write = deliveryWriter(() => deps, deps.logger);
   const send = async (draft, verified = true) => {
     clock.now += 1_000;
     const arrival = {

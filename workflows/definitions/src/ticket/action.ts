@@ -12,9 +12,11 @@ export const actionRefusal = (state: TicketState, envelope: AnyEnvelope): Refusa
 
   const now = Math.max(envelope.receivedAt, state.lastCommandAt);
   let current = state;
-  for (const command of commandsOf(envelope)) {
+  const commands = commandsOf(envelope);
+  for (const command of commands) {
     const refused = refusal(current, command);
-    if (refused) return refused;
+    // No command needs the state after the last one.
+    if (refused || command === commands.at(-1)) return refused;
     current = apply(current, { type: 'command', envelope: command }, now);
   }
   return undefined;

@@ -44,8 +44,8 @@ const sealTenants = async (
       // Not cached: it may have been rotated.
       const key = await seals.key(tenant, master);
       if (watch && !(await watch.isWhole(tenant, key))) continue;
-      const { sealed, held } = await seals.seal(tenant, key, { holder, leaseMs });
-      const note = held ? undefined : await seals.sign(tenant, key);
+      const { sealed, held, note: signed } = await seals.seal(tenant, key, { holder, leaseMs });
+      const note = signed ?? (held ? undefined : await seals.sign(tenant, key));
       if (note !== undefined && isRealVendor(tenant)) await anchors?.keep(tenant, note);
       if (note !== undefined) pending.delete(tenant);
       total += sealed;

@@ -110,7 +110,7 @@ test('a bundle is refused if a retired key signed it, or if its chain of keys wa
 
 test('a sealer that still holds a retired key signs nothing', async () => {
   await write();
-  await seals.seal(tenant, keys[1], { holder: 'test', leaseMs: 1 });
+  expect(await seals.seal(tenant, keys[1], { holder: 'test', leaseMs: 1 })).not.toHaveProperty('note');
   expect(await seals.sign(tenant, keys[1])).toBeUndefined();
   expect(await seals.sign(tenant, keys[2])).toBeDefined();
 });

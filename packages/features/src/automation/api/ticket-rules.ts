@@ -1,4 +1,3 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import { invalidField } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -10,7 +9,6 @@ import { msg } from '@perennial/messages/message';
 import { model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { canWorkTickets } from '@perennial/store/register/ticket-staff';
-import { ruleCacheMs } from '@perennial/store/ticket/queue-rules';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
@@ -69,13 +67,6 @@ export const ruleRoutes: Routes = (app, { store, now }) => {
   const records = store.ticketRules;
   const view = { schema, of: (record: TicketRule) => record };
   const shared = { method: 'post', permission: 'automation.write', tag: tagOf(ticketRule) } as const;
-  /** Other processes may have cached that the vendor has no rules. Waits, so that the rule applies once it is confirmed. */
-  const around = async <R extends TicketRule>(scope: Scope, save: () => Promise<R>): Promise<R> => {
-    const { items } = await records.list(scope, { active: true, limit: 1 });
-    const saved = await save();
-    if (saved.active && items.length === 0) await wait(ruleCacheMs);
-    return saved;
-  };
   addReadRoutes(app, ticketRule, records, view);
   route(app, {
     ...shared,
@@ -88,12 +79,12 @@ export const ruleRoutes: Routes = (app, { store, now }) => {
       const { scope } = c.var;
       const rule = { ...newRuleMatching, ...(await readBody()) };
       await validate(store, scope, rule);
-      return respond(await around(scope, () => records.create(scope, { ...rule, openedAt: now() })), 201);
+      return respond(await records.create(scope, { ...rule, openedAt: now() }), 201);
     },
   });
   addAction(
     app,
-    { type: ticketRule, records, view, around },
+    { type: ticketRule, records, view },
     {
       name: 'replace',
       summary: 'Replace a ticket rule',

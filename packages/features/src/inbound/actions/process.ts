@@ -14,6 +14,7 @@ import { type Text, toField } from '@perennial/messages/message';
 import { sha256 } from '@perennial/store/core/hash';
 import type { InboundResult } from '@perennial/store/inbound/port';
 import type { Delivery } from '@perennial/store/ports';
+import { withReferenceData } from '@perennial/store/reference/unit';
 import { answer, reportFlood } from './answers.ts';
 import { recordBounce } from './bounce.ts';
 import { type Decision, decide } from './decide.ts';
@@ -172,8 +173,7 @@ const review = async (deps: InboundDeps, stored: InboundMessage, ticket: string)
   return deps.store.inbound.finish(message, { ...result, ...escalation }, notices);
 };
 
-/** @throws if the store or Temporal is unavailable. The message then stays queued. */
-export const processInbound = async (deps: InboundDeps, stored: InboundMessage): Promise<InboundMessage> => {
+const processMessage = async (deps: InboundDeps, stored: InboundMessage): Promise<InboundMessage> => {
   if (stored.bounce && !stored.adoption) {
     const ticket = await recordBounce(deps, stored);
     return deps.store.inbound.finish(stored, {
@@ -188,3 +188,7 @@ export const processInbound = async (deps: InboundDeps, stored: InboundMessage):
     throw e;
   });
 };
+
+/** @throws if the store or Temporal is unavailable. The message then stays queued. */
+export const processInbound = (deps: InboundDeps, stored: InboundMessage): Promise<InboundMessage> =>
+  withReferenceData(() => processMessage(deps, stored));

@@ -59,9 +59,10 @@ export const raiseAlarms = async (context: Watching, outage: Outage | undefined)
     store: { watchdog },
     now,
   } = context;
-  await alarmForP1s(context);
-  const late = await lateTenants(context);
-  for (const tenant of await watchdog.tenants()) {
+  const isAnyOverdue = await watchdog.isAnyOverdue(now() - p1GraceMs);
+  if (isAnyOverdue) await alarmForP1s(context);
+  const late = isAnyOverdue ? await lateTenants(context) : new Set();
+  for (const tenant of await (outage || late.size > 0 ? watchdog.tenants() : watchdog.stalledTenants())) {
     const id = `desk/${tenant}`;
     const fault = outage ?? (late.has(tenant) ? 'late' : undefined);
     const known = await watchdog.stall(id);

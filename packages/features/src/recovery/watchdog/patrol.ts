@@ -86,7 +86,9 @@ export const patrolOf = (
       if (ids.length < maxSuspects) cursors.delete(kind);
     };
 
-    await visitAll(await watchdog.overdue('P1', now() - overdueAfterMs, maxSuspects));
+    const before = now() - overdueAfterMs;
+    const isAnyOverdue = await watchdog.isAnyOverdue(before);
+    if (isAnyOverdue) await visitAll(await watchdog.overdue('P1', before, maxSuspects));
     await noteTroubled().catch((err: unknown) =>
       context.logger.warn({ err }, 'failed to list stopped and failing workflows; will retry'),
     );
@@ -95,8 +97,9 @@ export const patrolOf = (
       return watchdog.clearSuspect(workflowId);
     });
     await visitAll(await watchdog.sampleStalls(maxSuspects));
-    for (const level of ['P2', 'P3', 'P4'] as const)
-      await visitAll(await watchdog.overdue(level, now() - overdueAfterMs, maxOverdue));
+    if (isAnyOverdue)
+      for (const level of ['P2', 'P3', 'P4'] as const)
+        await visitAll(await watchdog.overdue(level, before, maxOverdue));
     for (const kind of watchedKinds) await sweep(kind);
   };
 };

@@ -7,11 +7,13 @@ import { type CommandResult, recoverSignal } from '@perennial/definitions/ticket
 import { DomainError, isRefusal } from '@perennial/domain/errors';
 import { workflowBehind } from '@perennial/domain/flow/identity/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { coded } from '@perennial/messages/message';
 import { DivergedEvents, MissingEvents } from '@perennial/store/flow/conflicts';
 import { commandTicket, commandTimeoutMs, flushTicket } from '@perennial/temporal/command-ticket';
 import type { Temporal } from '@perennial/temporal/connect';
-import { type CommandStore, sendOnce } from '../../recovery/send-once.ts';
+import type { StoredTicket } from '../../deps.ts';
+import { type CommandStore, sendOnce, sendWatched } from '../../recovery/send-once.ts';
 import type { Store } from '../../store.ts';
 
 export const ticketCommander =
@@ -23,9 +25,9 @@ export const ticketCommander =
   (
     workflowId: string,
     envelope: AnyEnvelope,
-    { tenant, seq: storedSeq, updatedAt: storedAt }: { tenant: string; seq: number; updatedAt?: number },
-  ): Promise<CommandResult | undefined> =>
-    sendOnce(store, workflowId, envelope.id, async () => {
+    { tenant, seq: storedSeq, updatedAt: storedAt, isNewCommand }: StoredTicket,
+  ): Promise<(CommandResult & { record?: TicketRecord }) | undefined> =>
+    (isNewCommand ? sendWatched : sendOnce)(store, workflowId, envelope.id, async () => {
       const { tickets, starts, watchdog } = store;
       const until = Date.now() + timeoutMs;
       // If this process fails from here on, the relay has the workflow store the result.
@@ -48,10 +50,15 @@ export const ticketCommander =
       });
       if (projection) {
         try {
-          await tickets.flush({ ...projection, workflowId, recoveryRow, contiguous: true });
+          const { record } = await tickets.flush({
+            ...projection,
+            workflowId,
+            recoveryRow,
+            contiguous: true,
+          });
           // The watchdog gives the workflow the priority of its new level.
           if (projection.events.some(({ kind }) => kind === 'releveled')) await watchdog.suspect(workflowId);
-          return version;
+          return { ...version, ...(record && { record }) };
         } catch (e) {
           if (e instanceof DivergedEvents)
             throw new DomainError('flow.unavailable', coded(workflowBehind), { retryAfterS: 30 });

@@ -8,7 +8,7 @@ import type { GroupRef, TicketContext } from '@perennial/domain/ticket/record/ru
 import { faultClasses } from '@perennial/domain/ticket/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
-import { siteHistory } from '../queries/site-history.ts';
+import { changeLine } from '../queries/site-history.ts';
 
 type Registers = Pick<Store, 'registers' | 'tickets'>;
 
@@ -83,16 +83,14 @@ export const gatherContext = async (
 ): Promise<TicketContext> => {
   const scope: Scope = { tenant, actor: systemActor, requestId };
   // A guess must not hide another module's change.
-  const history = {
+  const query = {
     before: openedAt,
-    limit: 1,
+    maxTickets: shown,
     ...((sources?.module ?? 'stated') === 'stated' && { module: module.id }),
   };
-  const [[last], interfaces, open, runningWork, routing] = await Promise.all([
-    siteHistory(store, scope, site.id, history),
+  const [{ lastChange: last, openTickets, runningWork }, interfaces, routing] = await Promise.all([
+    store.tickets.siteContext(tenant, site.id, query),
     store.registers.list(scope, 'interfaces', { limit: 200, where: { site: site.id } }),
-    store.tickets.openAt(scope, site.id, shown),
-    store.tickets.runsAt(tenant, site.id),
     routingOf(store, scope, module),
   ]);
   return {
@@ -101,14 +99,14 @@ export const gatherContext = async (
     ...(site.installedVersion === undefined ? {} : { installedVersion: site.installedVersion }),
     ...(site.database === undefined ? {} : { database: site.database }),
     modules: site.modules,
-    ...(last ? { lastChange: { no: last.no, what: last.what, at: last.at } } : {}),
+    ...(last ? { lastChange: { no: last.no, what: changeLine(last), at: last.at } } : {}),
     interfaces: interfaces.items.map(({ id, kind, owner, lastChange }) => ({
       id,
       kind,
       owner,
       ...(lastChange === undefined ? {} : { lastChange }),
     })),
-    openTickets: open,
+    openTickets,
     runningWork,
     ...(dataScope === undefined ? {} : { dataScope }),
     routing,

@@ -30,6 +30,7 @@ export const giveCommand = async (
   deps: Pick<UseCaseDeps, 'store' | 'command' | 'now'>,
   ticket: TicketRecord,
   given: AnyEnvelope,
+  isNewCommand = false,
 ): Promise<TicketRecord> => {
   const { tenant, no } = ticket;
   const envelope = await withoutLeaver(deps, ticket, given);
@@ -37,7 +38,9 @@ export const giveCommand = async (
   const read = () => deps.store.tickets.get({ tenant, actor: systemActor, requestId: workflowId }, no);
   const isOpen = async (): Promise<boolean> => (await read())?.archived === false;
   return onceStarted(deps, { workflowId, what: 'ticket', isGone: isArchived, isOpen }, async () => {
-    await deps.command(workflowId, { ...envelope, target: identityOf(ticket) }, ticket);
+    const command = { ...envelope, target: identityOf(ticket) };
+    const written = await deps.command(workflowId, command, { ...ticket, isNewCommand });
+    if (written?.record) return written.record;
     const found = await read();
     if (!found) throw new DomainError('internal', msg('ticket.notStored', { workflowId }));
     return found.record;

@@ -128,13 +128,13 @@ export const openTicket = async (
   // Anybody can forge a sender's address, so an unverified message never makes a P1.
   const level = chosen ?? (request.unverified && !request.confirmed && byMatrix === 'P1' ? 'P2' : byMatrix);
   const typed = await withRequestType(store, scope, { ...content, ...provenanceOf(request, place.module) });
-  const number = await store.tickets.nextNumber(scope.tenant);
-  const no = ticketNo(number);
   const { dataScope, level: _, confirmed: __, levelReason, requestKind, estimate, ...facts } = typed;
-  const [context, calendars] = await Promise.all([
+  const [number, context, calendars] = await Promise.all([
+    store.tickets.nextNumber(scope.tenant),
     gatherContext(store, scope, place, { dataScope, openedAt, sources: facts.sources }),
     store.calendars.lookup(scope.tenant, hoursIn(terms)),
   ]);
+  const no = ticketNo(number);
   const counterpart = counterpartOf(contract, place.module.id);
   const ticket: TicketSnapshot = {
     ...facts,

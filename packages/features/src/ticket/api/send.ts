@@ -74,7 +74,7 @@ export const sendCommands = async (
 
   const id = commandIdOf(request.name, caller);
   const claim = [scope, `${ticket.no}/${id}`, bodyHash(request.body)] as const;
-  if (key !== undefined) await tickets.claimKey(...claim, ticket.no);
+  const isNew = key === undefined || (await tickets.claimKey(...claim, ticket.no));
   try {
     const [first, ...following] = await Promise.all(
       commands.map((one) => complete(deps, caller, ticket, one)),
@@ -92,7 +92,7 @@ export const sendCommands = async (
     if (envelope.name === 'merge') return await mergeTickets(deps, scope, ticket, envelope);
     if (envelope.name === 'link' || envelope.name === 'unlink')
       return await linkTickets(deps, scope, ticket, envelope);
-    return await giveCommand(deps, ticket, envelope);
+    return await giveCommand(deps, ticket, envelope, isNew);
   } catch (e) {
     if (key !== undefined && isRefusal(e)) await tickets.releaseKey(...claim);
     throw e;

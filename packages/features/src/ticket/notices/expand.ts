@@ -13,9 +13,11 @@ import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules'
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
 import type { Locale } from '@perennial/messages/translate';
+import type { Logger } from '@perennial/service-kit/logger';
 import { notify } from '@perennial/store/delivery/notify';
 import type { MasterKey } from '@perennial/store/master-key/ring';
-import type { Delivery, NoticeRow } from '@perennial/store/ports';
+import type { Notice } from '@perennial/store/notice/port';
+import type { Delivery } from '@perennial/store/ports';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { ticketLinkOf } from '../link/url.ts';
 import { outageLinkOf } from './acknowledgement.ts';
@@ -58,10 +60,7 @@ const placesOf = (record: TicketRecord) =>
   );
 
 /** The event and the ticket's main fields. The receiver fetches the rest. */
-const webhookPayload = (
-  { event, record, workflowId }: NoticeRow,
-  intakeUrl: string,
-): Delivery['payload'] => ({
+const webhookPayload = ({ event, record, workflowId }: Notice, intakeUrl: string): Delivery['payload'] => ({
   subject: ticketSubject(record),
   text: eventText(eventForCustomer(event), record, 'en', () => undefined),
   json: {
@@ -183,7 +182,7 @@ export const lettersOf = async (
   );
 };
 
-export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<Delivery[]> => {
+export const expandNotice = async (deps: ExpandDeps, row: Notice): Promise<Delivery[]> => {
   const { store } = deps;
   const { record: ticket, action = [row.event] } = row;
   const policy = await noticePolicyOf(store, ticket);
@@ -197,3 +196,15 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
   });
   return [...(await lettersOf(deps, ticket, action, policy)), ...toWebhooks];
 };
+
+/** For the store of a process that writes a ticket's deliveries with its events. After a failure, a job tries again. */
+export const deliveryWriter =
+  (deps: () => ExpandDeps, logger: Logger) =>
+  async (notices: Notice[]): Promise<Delivery[] | undefined> => {
+    try {
+      return (await Promise.all(notices.map((notice) => expandNotice(deps(), notice)))).flat();
+    } catch (err) {
+      logger.warn({ err, workflowId: notices[0]?.workflowId }, 'failed to write the deliveries; will retry');
+      return undefined;
+    }
+  };

@@ -7,6 +7,8 @@ import type { Store } from '../../store.ts';
 /** As long as an entry of the register can be. A ticket's change record may be longer. */
 const maxLength = 2_000;
 
+export const changeLine = ({ what }: SiteChange): string => oneLine(what, maxLength);
+
 /** A site's changes, newest first and each on one line. The caller must check read access to the site. */
 export const siteHistory = async (
   { tickets }: Pick<Store, 'tickets'>,
@@ -15,5 +17,5 @@ export const siteHistory = async (
   query: HistoryQuery,
 ): Promise<SiteChange[]> => {
   const changes = await tickets.changesAt(tenant, site, query);
-  return changes.map((change) => ({ ...change, what: oneLine(change.what, maxLength) }));
+  return changes.map((change) => ({ ...change, what: changeLine(change) }));
 };

@@ -55,7 +55,7 @@ export const simulateAction = async (deps: SendDeps, action: Action): Promise<Ti
       const record = changes.get(no)?.after;
       return record ? { record, archived: false } : store.tickets.get(scope, no);
     },
-    claimKey: () => Promise.resolve(),
+    claimKey: () => Promise.resolve(true),
     releaseKey: () => Promise.resolve(),
   };
   await runAction({ ...deps, command, store: { ...store, tickets } }, action);
