@@ -1,11 +1,10 @@
 /** How many MongoDB operations an idle installation, an opening and a reply make, as the server's profiler counts them. */
-import { resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { rootOf } from '@perennial/devstack/here';
 import { median, resultOf } from '@perennial/testkit/bench/statistics';
 import { type Db, MongoClient } from 'mongodb';
 import type { Part, Say } from '../part.ts';
-import { post, reply } from './tickets.ts';
+import { open, reply, startDesk } from './desk.ts';
 import type { World } from './world.ts';
 
 const tickets = 20;
@@ -13,30 +12,8 @@ const tickets = 20;
 const gapMs = 500;
 /** Long enough for the relay, the mail, the sealer and the search indexer. */
 const settleMs = 3_000;
-const restMs = 20_000;
-
-type Desk = Pick<World, 'intake' | 'key' | 'mongodb' | 'stop'>;
-
-/** All services of the release in `checkout`, with mail. */
-const startDesk = async (checkout: string): Promise<Desk> => {
-  const load = (file: string) => import(resolve(checkout, 'packages', file));
-  const { startStack } = await load('testkit/src/stack/start.ts');
-  const { openStore } = await load('features/src/open-store.ts');
-  const { seedRegisters } = await load('devstack/src/demo/seed.ts');
-  const { createDemoKeys } = await load('devstack/src/demo/keys.ts');
-  const { ready, stop } = await startStack({
-    services: true,
-    serviceEnv: { LOG_LEVEL: 'error' },
-    seed: async ({ mongodb, intake }: Pick<World, 'mongodb' | 'intake'>) => {
-      const store = openStore({ uri: mongodb });
-      const sites = await seedRegisters(store, intake, Date.now());
-      const keys = await createDemoKeys(store, Date.now());
-      await store.close();
-      return { sites, keys };
-    },
-  });
-  return { intake: ready.intake, key: ready.keys.agent, mongodb: ready.mongodb, stop };
-};
+/** The periodic tasks run once a minute. */
+const restMs = 60_000;
 
 /** The names of the operations that `work` caused, such as `find tickets`. The profiler does not record commits. */
 const profile = async (databases: Db[], work: () => Promise<unknown>): Promise<string[]> => {
@@ -74,14 +51,14 @@ const measure = async (checkout: string, reps: number, say: Say): Promise<Counts
     await wait(settleMs);
   };
   try {
-    await reply(desk, await post(desk, 'warm-up'), 'Warm-up');
-    await wait(restMs);
+    await reply(desk, await open(desk, 'warm-up'), 'Warm-up');
+    await wait(5 * settleMs);
     // First, because the watchdog also examines the tickets that the other steps leave open.
     for (let rep = 0; rep < reps; rep += 1) await count('rest', restMs / 1_000, () => wait(restMs));
     for (let rep = 0; rep < reps; rep += 1) {
       const ids: string[] = [];
       await count('opening', tickets, () =>
-        paced(async (i) => ids.push(await post(desk, `operations ${i}`))),
+        paced(async (i) => ids.push(await open(desk, `operations ${i}`))),
       );
       await count('reply', tickets, () => paced((i) => reply(desk, ids[i] ?? '', `Reply ${i}`)));
     }
@@ -97,9 +74,9 @@ export const operationCounts =
   async (_, reps, say) => {
     const ours = await measure(rootOf(), reps, say);
     const results = [
-      resultOf('operations_at_rest', ours.rest, 'a second', { op: '<=', target: 10 }),
-      resultOf('opening_operations', ours.opening, 'operations'),
-      resultOf('reply_operations', ours.reply, 'operations'),
+      resultOf('operations_at_rest', ours.rest, 'a second', { op: '<=', target: 6 }),
+      resultOf('opening_operations', ours.opening, 'operations', { op: '<=', target: 25 }),
+      resultOf('reply_operations', ours.reply, 'operations', { op: '<=', target: 20 }),
     ];
     if (!checkout) return results;
     const theirs = await measure(checkout, reps, say);
@@ -107,7 +84,7 @@ export const operationCounts =
     return [
       ...results,
       resultOf('rest_operations_ratio', ratios('rest'), 'x'),
-      resultOf('opening_operations_ratio', ratios('opening'), 'x', { op: '<=', target: 0.7 }),
-      resultOf('reply_operations_ratio', ratios('reply'), 'x', { op: '<=', target: 0.7 }),
+      resultOf('opening_operations_ratio', ratios('opening'), 'x'),
+      resultOf('reply_operations_ratio', ratios('reply'), 'x'),
     ];
   };

@@ -1,23 +1,21 @@
 import { fairness } from '../clocks/fairness.ts';
 import { chosen, type Measured, type Part, runParts, type Say } from '../part.ts';
 import { bundleSize } from './bundle-size.ts';
-import { cpuTime } from './cpu.ts';
+import { cost } from './cost.ts';
 import { evidence } from './evidence.ts';
 import { intakeRates } from './intake-rates.ts';
 import { lifecycle } from './lifecycle.ts';
 import { operationCounts } from './operations.ts';
 import { previewLatency } from './preview.ts';
 import { projectionLag } from './projection-lag.ts';
-import { replyLatency } from './reply.ts';
 import { timerLateness } from './timer-lateness.ts';
 import { startWorld, type World } from './world.ts';
 
 /** The last two leave many tickets open, which would slow the others down. */
 export const ticketCases = (against?: string): Record<string, Part<World>> => ({
   bundle: bundleSize,
-  reply: replyLatency(against),
   preview: previewLatency,
-  cpu: cpuTime(against),
+  cost: cost(against),
   operations: operationCounts(against),
   intake: intakeRates,
   lifecycle,

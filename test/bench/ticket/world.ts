@@ -1,5 +1,4 @@
 /** The stack under test and, beside it on the same server, the bare worker in a process of its own. */
-import { resolve } from 'node:path';
 import { createDemoKeys } from '@perennial/devstack/demo/keys';
 import { seedRegisters } from '@perennial/devstack/demo/seed';
 import { openStore } from '@perennial/features/open-store';
@@ -73,7 +72,3 @@ export const startWorld = async (): Promise<World> => {
     throw e;
   }
 };
-
-/** `checkout`: a folder with another release, after its `npm ci` and set-up. */
-export const startRelease = async (checkout: string | undefined): Promise<World | undefined> =>
-  checkout && (await import(resolve(checkout, 'test/bench/ticket/world.ts'))).startWorld();
