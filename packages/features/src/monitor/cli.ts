@@ -107,18 +107,18 @@ export const commands: AddCommands = (program, cli) => {
       const file = await readDocument(cli, name);
       await cli.print(
         withReason(cli, options.reason, (reason) => intake.put(path, { id, monitor, file, reason })),
-        (saved) => savedTable([saved]),
+        (saved) => savedTable([{ site: id, ...saved }]),
       );
     });
   ofOne('remove')
     .option('--reason <text>')
     .action(async (id, monitor, { reason }) =>
       cli.print(intake.delete(path, { id, monitor, reason: await requireReason(cli, reason) }), (saved) =>
-        savedTable([saved]),
+        savedTable([{ site: id, ...saved }]),
       ),
     );
   ofOne('new-url').action((id, monitor) =>
-    cli.print(intake.post(`${path}/token`, { id, monitor }), (saved) => savedTable([saved])),
+    cli.print(intake.post(`${path}/token`, { id, monitor }), (saved) => savedTable([{ site: id, ...saved }])),
   );
   monitor
     .command('maintenance')

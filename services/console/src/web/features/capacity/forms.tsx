@@ -1,6 +1,7 @@
 import type { CapacityForecast } from '@perennial/client/client';
 import { capacityMessages, capacityPages } from '@perennial/features/capacity/messages';
 import { kindOf } from '@perennial/features/capacity/rules';
+import { useNavigate } from '@tanstack/react-router';
 import { api, postForm, reasonHeader } from '../../api/client.ts';
 import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
@@ -20,6 +21,7 @@ export const SeriesSettings = ({ series }: { series?: CapacityForecast }) => {
   const r = useMessages(capacityMessages);
   const t = useT();
   const probeFields = useProbeFields();
+  const navigate = useNavigate();
   const place: Field[] = [
     { kind: 'entry', of: 'sites', name: 'site', label: r('site') },
     {
@@ -59,6 +61,7 @@ export const SeriesSettings = ({ series }: { series?: CapacityForecast }) => {
           },
         })
       }
+      answer={({ id }) => void navigate({ to: '/prevention', search: { tab: 'capacity', id } })}
       changes={['capacity']}
     />
   );
