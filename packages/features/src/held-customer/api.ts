@@ -41,15 +41,16 @@ const releaseBody = z.strictObject({
   reason: reasonText,
 });
 
-const customersWithOwners = async ({ registers }: Store, scope: Scope) => {
+const held = { notificationsHeld: true } as const;
+
+const customersWithOwners = async ({ registers }: Store, scope: Scope, where: Partial<typeof held>) => {
+  const customers = await everyItem((page) => registers.list(scope, 'customers', { ...page, where }));
+  const of = customers.map(({ id }) => id);
   const owners = Map.groupBy(
-    await findRecipients({ registers }, scope, { roles: ['customer-owner'] }),
+    await findRecipients({ registers }, scope, { of, roles: ['customer-owner'] }),
     ({ customer }) => customer,
   );
-  return (await everyItem((page) => registers.list(scope, 'customers', page))).map((row) => ({
-    ...row,
-    owners: owners.get(row.id) ?? [],
-  }));
+  return customers.map((row) => ({ ...row, owners: owners.get(row.id) ?? [] }));
 };
 
 export const routes: Routes = (app, deps) => {
@@ -64,9 +65,9 @@ export const routes: Routes = (app, deps) => {
     response: list(heldSchema),
     handle: async (c, { respond }) => {
       const counts = await store.deliveries.countHeld(c.var.scope);
-      const held = (await customersWithOwners(store, c.var.scope)).filter((one) => one.notificationsHeld);
+      const customers = await customersWithOwners(store, c.var.scope, held);
       return respond({
-        items: held.map(({ id, name, owners }) => ({
+        items: customers.map(({ id, name, owners }) => ({
           id,
           name,
           owners: owners.map((one) => ({ ...one, email: one.contacts.email })),
@@ -89,9 +90,10 @@ export const routes: Routes = (app, deps) => {
       const { scope } = c.var;
       const { customers: ids, ownersTrainedOn: trainedOn, reason } = await readBody();
       if (trainedOn) requireAction(scope, 'person.manage');
-      const chosen = (await customersWithOwners(store, scope)).filter((one) =>
-        ids === 'all' ? one.notificationsHeld : ids.includes(one.id),
-      );
+      const chosen =
+        ids === 'all'
+          ? await customersWithOwners(store, scope, held)
+          : (await customersWithOwners(store, scope, {})).filter(({ id }) => ids.includes(id));
       const unknown = ids === 'all' ? undefined : ids.find((id) => !chosen.some((one) => one.id === id));
       if (unknown)
         throw invalidField(

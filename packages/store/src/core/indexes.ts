@@ -31,6 +31,14 @@ const refiled: Index = [
   { partialFilterExpression: { 'record.refiledAs': { $exists: true } } },
 ];
 
+/** The register rows in which `flag` is true. */
+const flagged = (flag: string): Index => [
+  { tenant: 1, register: 1, [flag]: 1, id: 1 },
+  { partialFilterExpression: { [flag]: true } },
+];
+
+const rated = { partialFilterExpression: { 'event.data.rating': { $exists: true } } };
+
 /** The daily purge deletes these records after their `expiresAt`. A TTL index would ignore a legal hold. */
 export const purgedCollections = [
   'alerts',
@@ -67,6 +75,7 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ tenant: 1, state: 1, number: -1 }],
     [{ tenant: 1, number: -1 }],
     [{ tenant: 1, site: 1, number: -1 }],
+    [{ tenant: 1, customer: 1, number: -1 }],
     [{ tenant: 1, position: 1 }],
     [{ tenant: 1, fingerprint: 1 }, { sparse: true }],
     [{ level: 1, 'record.nextDeadline': 1, _id: 1 }],
@@ -90,7 +99,8 @@ const indexes: Record<keyof Rows, Index[]> = {
   archiveIndex: [[{ tenant: 1, page: 1 }]],
   events: [
     [{ tenant: 1, no: 1, seq: 1 }],
-    [{ tenant: 1, 'event.at': 1 }, { partialFilterExpression: { 'event.data.rating': { $exists: true } } }],
+    [{ tenant: 1, 'event.at': 1 }, rated],
+    [{ tenant: 1, customer: 1, 'event.at': 1 }, rated],
     [{ 'event.data.mentions': 1 }, { sparse: true }],
     [{ unindexed: 1 }, { sparse: true }],
     [
@@ -110,7 +120,13 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ tenant: 1, state: 1 }],
     [{ tenant: 1, createdAt: -1 }],
   ],
-  registers: [[{ tenant: 1, register: 1, id: 1 }], [{ site: 1 }, { sparse: true }]],
+  registers: [
+    [{ tenant: 1, register: 1, id: 1 }],
+    [{ tenant: 1, register: 1, customer: 1, id: 1 }],
+    [{ site: 1 }, { sparse: true }],
+    flagged('row.notificationsHeld'),
+    flagged('row.staging'),
+  ],
   contracts: [[{ tenant: 1, customer: 1 }], [{ tenant: 1, id: 1, version: -1 }]],
   calendars: [[{ tenant: 1, id: 1, version: -1 }]],
   holidays: [[{ tenant: 1, set: 1 }]],
@@ -195,7 +211,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   signatures: [[{ tenant: 1, approval: 1 }]],
   auditGrants: [[{ tenant: 1, person: 1 }]],
   securityEvents: [[{ tenant: 1, state: 1, _id: -1 }]],
-  keys: [[{ tenant: 1 }]],
+  keys: [[{ tenant: 1 }], [{ 'tenant': 1, 'key.person': 1 }]],
   dataKeys: [[{ tenant: 1 }]],
   logins: [[{ email: 1 }, { unique: true }], [{ tenant: 1, person: 1 }]],
   sessions: [

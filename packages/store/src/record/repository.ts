@@ -110,10 +110,10 @@ const recordRepository = <R extends StoredRecord>(
     return row && isReadable(scope, recordOf(row)) ? recordOf(row) : undefined;
   };
 
+  // Each of these paths has an index: one without would make the whole `$or` scan the tenant's records.
+  const customerPaths = [`${name}.${customerPath}`, ...(type.customerPath ? ['customer'] : [])];
   const ofCustomer = (customer: string | undefined) =>
-    customer === undefined
-      ? {}
-      : { $and: [{ $or: [{ customer }, { [`${name}.${customerPath}`]: customer }] }] };
+    customer === undefined ? {} : { $and: [{ $or: customerPaths.map((path) => ({ [path]: customer })) }] };
   const newest = async (scope: Scope, filter: object, limit = 0): Promise<R[]> => {
     const owner = reach(scope, type.permissions.read);
     if (!owner) return [];

@@ -14,7 +14,10 @@ export const sortPathOf = ({ name, sortBy = 'openedAt' }: RecordLayout): string 
 
 export const indexesOf = (type: RecordLayout): [Record<string, 1>][] => [
   [{ tenant: 1, [sortPathOf(type)]: 1, _id: 1 }],
-  ...(type.indexes ?? []).map((field): [Record<string, 1>] => [{ tenant: 1, [field]: 1 }]),
-  [{ tenant: 1, [`${type.name}.${type.customerPath ?? 'customer'}`]: 1 }],
+  ...[...(type.indexes ?? []), ...(type.customerPath ? ['customer'] : [])].map(
+    (field): [Record<string, 1>] => [{ tenant: 1, [field]: 1 }],
+  ),
+  // Sorted like the first, which the planner would otherwise prefer for one customer's list.
+  [{ tenant: 1, [`${type.name}.${type.customerPath ?? 'customer'}`]: 1, [sortPathOf(type)]: 1, _id: 1 }],
   [{ isOpen: 1 }],
 ];

@@ -13,12 +13,14 @@ const findPeople = async (
   tenant: string,
   { ids, of }: PeopleFilter,
 ): Promise<PersonWithGrants[]> => {
+  // The driver's filter type does not know that null matches a missing field, as it must for staff.
+  const ofCustomers: object = of ? { customer: { $in: of } } : {};
   const [people, grants] = await Promise.all([
     rows.registers
       .find({
         tenant,
         register: 'people',
-        ...(of && { 'row.customer': { $in: of } }),
+        ...ofCustomers,
         ...(ids && { id: { $in: ids } }),
       })
       .sort({ id: 1 })

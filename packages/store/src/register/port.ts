@@ -68,7 +68,11 @@ export interface RegisterRepository {
   list<N extends RegisterName>(
     scope: Scope,
     register: N,
-    page: { limit: number; cursor?: string; where?: { site?: string; customer?: string } },
+    page: {
+      limit: number;
+      cursor?: string;
+      where?: { site?: string; customer?: string; notificationsHeld?: true; staging?: true };
+    },
   ): Promise<Page<RegisterRow<N>>>;
   /** What `put` would refuse: rows that name others nobody has entered, `/rows/0/customer`. */
   faults(scope: Scope, register: RegisterName, rows: readonly unknown[]): Promise<FieldFault[]>;

@@ -106,6 +106,8 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
         ...(after === undefined ? {} : { id: { $gt: after } }),
         ...(customer === undefined ? {} : { customer }),
         ...(where?.site === undefined ? {} : { site: where.site }),
+        ...(where?.notificationsHeld && { 'row.notificationsHeld': true }),
+        ...(where?.staging && { 'row.staging': true }),
         ...(own !== undefined &&
           register !== 'customers' &&
           atOwnSites(scope, register === 'sites' ? 'id' : 'site')),

@@ -54,10 +54,10 @@ const ofTickets = async (rows: Collections, owner: Owner, { from, to }: Period):
   return numbers.flatMap((no) => ratings.get(no) ?? []);
 };
 
-const ofSurveys = (rows: Collections, owner: Owner, { from, to }: Period): Promise<Rating[]> =>
+const ofSurveys = (rows: Collections, { tenant, customer }: Owner, { from, to }: Period): Promise<Rating[]> =>
   rows.surveys
     .aggregate<Rating>([
-      { $match: owner },
+      { $match: { tenant, ...(customer !== undefined && { 'survey.customer': customer }) } },
       { $unwind: '$survey.invitations' },
       {
         $replaceWith: {

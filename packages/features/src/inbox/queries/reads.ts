@@ -74,7 +74,7 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
   undelivered: (query: Query, since: number) => undeliveredReader(rows)(within(query), since),
 
   /** `{customer}/{address}`, in lower case, of the addresses that only deactivated people have. */
-  async endedAddresses(tenant: string): Promise<Set<string>> {
+  async endedAddresses(tenant: string, only?: string): Promise<Set<string>> {
     const keysOf = async (filter: object): Promise<string[]> => {
       const found = await rows.registers
         .find({ tenant, register: 'people', ...filter })
@@ -84,7 +84,7 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
         customer && email ? `${customer}/${email.toLowerCase()}` : [],
       );
     };
-    const ended = await keysOf({ 'row.deactivatedAt': { $exists: true } });
+    const ended = await keysOf({ ...(only && { customer: only }), 'row.deactivatedAt': { $exists: true } });
     if (ended.length === 0) return new Set();
     const customer = { $in: ended.map((key) => key.split('/')[0]) };
     const active = new Set(await keysOf({ customer, 'row.deactivatedAt': { $exists: false } }));
@@ -97,7 +97,7 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
       .find({
         tenant,
         'register': 'people',
-        'row.customer': customer,
+        customer,
         'row.deactivatedAt': { $exists: false },
       })
       .project<Contact>({

@@ -66,7 +66,7 @@ export const ticketWork = async (query: WorkQuery): Promise<Work[]> => {
   const [found, people, ended] = await Promise.all([
     store.inboxReads.tickets(query),
     customer === undefined ? [] : store.inboxReads.people(scope.tenant, customer),
-    scope.customer === undefined ? store.inboxReads.endedAddresses(scope.tenant) : undefined,
+    scope.customer === undefined ? store.inboxReads.endedAddresses(scope.tenant, customer) : undefined,
   ]);
   return found.flatMap((ticket): Work | Work[] => {
     const sides = caches[locale].get(ticket) ?? sidesOf(ticket, locale);

@@ -19,19 +19,20 @@ export const readinessOf = async (
   customer: string,
   site?: Site,
 ): Promise<{ contract?: string; services: Service[]; gaps: Gap[] }> => {
-  const [contract, check, allSites, products, mappings, releases] = await Promise.all([
+  const [contract, check, sites, stagingSites, products, mappings, releases] = await Promise.all([
     store.contracts.inForce(scope, customer, now(), site?.id),
     store.approvals.signerCheck(scope.tenant, customer),
-    everyItem<Site>((page) => store.registers.list(scope, 'sites', page)),
+    site
+      ? [site]
+      : everyItem<Site>((page) => store.registers.list(scope, 'sites', { ...page, where: { customer } })),
+    everyItem<Site>((page) => store.registers.list(scope, 'sites', { ...page, where: { staging: true } })),
     productsOf(store, scope),
     mappingsOf(store, scope),
     store.releases.list(scope, { state: 'released' }),
   ]);
-  const sites = site ? [site] : allSites.filter((one) => one.customer === customer);
   const covered = services
     .filter((service) => contract?.services?.[termsOf[service].key].included ?? true)
     .filter((service) => !site?.staging || service === 'upgrade');
-  const stagingSites = allSites.filter(({ staging }) => staging);
   const lacksHealthPlan = contract !== undefined && !(await store.healthCheckPlans.get(scope, contract.id));
   const facts = { store, scope, now: now(), products, mappings, releases, stagingSites, lacksHealthPlan };
   const seats = covered.flatMap((service) =>
