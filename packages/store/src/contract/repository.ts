@@ -95,8 +95,9 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
     async list(scope) {
       const own = reach(scope, 'contract.read');
       if (!own) return [];
+      // Without the hint, the planner may scan all contracts in `_id` order to avoid a sort.
       const found = await rows.contracts
-        .find({ ...own, latest: true })
+        .find({ ...own, latest: true }, { hint: { tenant: 1, customer: 1 } })
         .sort({ _id: 1 })
         .toArray();
       return found.map((r) => r.contract).filter((contract) => isReadable(scope, contract));
