@@ -91,9 +91,11 @@ test('a customer’s pages cost the same among 5 and 25 other customers', async 
   await addRecords('feb');
   await t.post('tickets', aBody());
   for (let i = 0; i < 5; i += 1) await signUp(`other-${i}`);
-  const few = await measure();
+  // The profiler omits some concurrent queries, which would make the baseline too low.
+  const few = [await measure(), await measure()];
+  const baseline = (key: string): number => Math.max(...few.map((costs) => costs.get(key) ?? 0));
   for (let i = 5; i < 25; i += 1) await signUp(`other-${i}`);
   // Counts vary a little between runs, but a read of each new customer would add at least 20.
-  const grown = [...(await measure())].filter(([key, cost]) => cost - (few.get(key) ?? 0) >= 20);
+  const grown = [...(await measure())].filter(([key, cost]) => cost - baseline(key) >= 20);
   expect(grown).toEqual([]);
 }, 120_000);
