@@ -1,8 +1,10 @@
 /** Every kind of ticket that Perennial opens by itself is mailed to somebody who can work on it. */
+
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dayMs, hourMs } from '@perennial/domain/calendar/dates';
 import { siteRow } from '@perennial/domain/register/schema';
+import { openAt } from '@perennial/store/testing/open-at';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { trackDrills } from '../../drill/actions/due.ts';
 import { endDrill } from '../../drill/actions/end.ts';
@@ -17,6 +19,7 @@ import { sweepProblems } from '../../problem/actions/sweep.ts';
 import { systemScope } from '../../protection/actions/ticket.ts';
 import { someDrillSettings } from '../../protection/testing/access-cases.ts';
 import { trackSignature } from '../../security-review/actions/decide.ts';
+import { openDueReview } from '../../security-review/actions/open.ts';
 import { runReview } from '../../security-review/actions/run.ts';
 import { openPreventive } from '../../testing/preventive.ts';
 import { reducerFlow } from '../../testing/reducer-flow.ts';
@@ -42,9 +45,7 @@ const addSite = async (id, more = {}) => {
 };
 const ticketsAt = async (site) =>
   Promise.all(
-    (await t.store.tickets.openAt(t.scope, site, 10)).map(
-      async (no) => (await t.store.tickets.get(t.scope, no)).record,
-    ),
+    (await openAt(t.store, t.scope, site)).map(async (no) => (await t.store.tickets.get(t.scope, no)).record),
   );
 /** The texts that the lead is mailed about a ticket's events of one kind. */
 const mailedToLead = async (ticket, kind) => {
@@ -90,6 +91,7 @@ const drill = async (site, outcome) => {
   await endDrill(t.deps, { tenant: 'north', id: no });
 };
 const review = async (site, superusers) => {
+  await addSite(site, { database: 'PostgreSQL 16' });
   await send(site, 'security-policy', { accounts: 'SELECT login FROM users' }, 'PUT');
   await send(site, 'backup-policy', { rpo: '24h', rto: '4h' }, 'PUT');
   await send(site, 'backups', { status: 'ok', finishedAt: ago(0), encrypted: true });
@@ -155,6 +157,11 @@ const causes = {
     const { approval } = (await t.post('owen', `/v1/security-reviews/${no}/decisions`, { decisions })).json;
     await t.sign('owen', approval);
     await trackSignature(t.deps, await t.store.securityReviews.get(system, no));
+  },
+  // Nothing says which database the site has.
+  'security-review/actions/open.ts': async (site) => {
+    await send(site, 'security-policy', { accounts: 'SELECT login FROM users' }, 'PUT');
+    await openDueReview(t.deps, { ...(await t.store.securityPolicies.get(system, site)), openedAt: 0 });
   },
   'security-review/actions/run.ts': (site) => review(site, [['zhang', 'SUPERUSER']]),
 };
