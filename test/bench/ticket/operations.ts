@@ -51,6 +51,8 @@ const measure = async (checkout: string, reps: number, say: Say): Promise<Counts
     await wait(settleMs);
   };
   try {
+    // By default, the profiler drops an entry that has waited a millisecond for its lock.
+    await client.db('admin').command({ setParameter: 1, internalQueryGlobalProfilingLockDeadlineMs: 10_000 });
     await reply(desk, await open(desk, 'warm-up'), 'Warm-up');
     await wait(5 * settleMs);
     // First, because the watchdog also examines the tickets that the other steps leave open.

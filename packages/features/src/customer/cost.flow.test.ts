@@ -34,6 +34,8 @@ let client: mongo.MongoClient;
 beforeAll(async () => {
   t = await openFebruary();
   client = new mongo.MongoClient(t.world.uri);
+  // By default, the profiler drops an entry that has waited a millisecond for its lock.
+  await client.db('admin').command({ setParameter: 1, internalQueryGlobalProfilingLockDeadlineMs: 10_000 });
 });
 afterAll(async () => {
   await client.close();
@@ -91,11 +93,9 @@ test('a customer’s pages cost the same among 5 and 25 other customers', async 
   await addRecords('feb');
   await t.post('tickets', aBody());
   for (let i = 0; i < 5; i += 1) await signUp(`other-${i}`);
-  // The profiler omits some concurrent queries, which would make the baseline too low.
-  const few = [await measure(), await measure()];
-  const baseline = (key: string): number => Math.max(...few.map((costs) => costs.get(key) ?? 0));
+  const few = await measure();
   for (let i = 5; i < 25; i += 1) await signUp(`other-${i}`);
   // Counts vary a little between runs, but a read of each new customer would add at least 20.
-  const grown = [...(await measure())].filter(([key, cost]) => cost - baseline(key) >= 20);
+  const grown = [...(await measure())].filter(([key, cost]) => cost - (few.get(key) ?? 0) >= 20);
   expect(grown).toEqual([]);
 }, 120_000);
