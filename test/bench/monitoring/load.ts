@@ -2,6 +2,7 @@
 
 import { setTimeout as wait } from 'node:timers/promises';
 import { nextRun } from '@perennial/features/monitor/rules/schedule';
+import { openAt } from '@perennial/store/testing/open-at';
 import { median, percentile, percentileOf, resultOf } from '@perennial/testkit/bench/statistics';
 import { bundleWorkflows } from '@perennial/worker/bundle';
 import type { Part } from '../part.ts';
@@ -54,11 +55,7 @@ const failureToTicket = async ({ store, url, failedAt }: Fleet, site: string): P
     { probe: probe('health') },
     { probe: probe(site), failAfter: 1, dependsOn: ['m0'], everyMs: 86_400_000 },
   ]);
-  for (
-    const deadline = Date.now() + 60_000;
-    (await store.tickets.openAt(scope, site, 1)).length === 0;
-    await wait(20)
-  )
+  for (const deadline = Date.now() + 60_000; (await openAt(store, scope, site)).length === 0; await wait(20))
     if (Date.now() > deadline) throw new Error(`${site} got no ticket`);
   return (performance.now() - (failedAt.get(`/${site}`) ?? Number.NaN)) / 1_000;
 };

@@ -3,6 +3,7 @@
 import { httpSite } from '@perennial/connectors/testing/http-site';
 import { siteRow } from '@perennial/domain/register/schema';
 import { monitorBody, withDefaults } from '@perennial/features/monitor/model';
+import { openAt } from '@perennial/store/testing/open-at';
 import { expect, onTestFinished, test } from 'vitest';
 import { inspectScreen } from '../browser/inspect.ts';
 import { button, openForm, pick } from '../small-team/steps.ts';
@@ -23,9 +24,9 @@ export const preventionJourneys = (its: Its): void => {
   /** The site's one ticket has been mailed to its group, once to each member. Returns all who were mailed. */
   const expectOneMailedTicket = async (site) => {
     const { aside, scope, stack } = its();
-    const { tickets, deliveries } = aside.store;
-    await expect.poll(() => tickets.openAt(scope, site, 10)).toHaveLength(1);
-    const [no] = await tickets.openAt(scope, site, 10);
+    const { deliveries } = aside.store;
+    await expect.poll(() => openAt(aside.store, scope, site)).toHaveLength(1);
+    const [no] = await openAt(aside.store, scope, site);
     const mailed = async () =>
       (await deliveries.list(scope, { ticket: no, limit: 50 })).items.filter(
         ({ event, channel }) => event === 'opened' && channel === 'email',
@@ -111,7 +112,7 @@ export const preventionJourneys = (its: Its): void => {
     const put = [{ id: 'job', settings: withDefaults(monitorBody.parse(job)) }];
     const [{ token }] = await monitors.save(scope, site, { put, reason: undefined });
     await monitors.beat(token, { ok: false, at: Date.now() });
-    const open = () => aside.store.tickets.openAt(scope, site.id, 10);
+    const open = () => openAt(aside.store, scope, site.id);
     await expect.poll(open).toHaveLength(1);
     await monitors.save(scope, site, { remove: ['job'], reason: 'mistyped' });
     await visits.become('lead');

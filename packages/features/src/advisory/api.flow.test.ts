@@ -1,5 +1,6 @@
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { siteRow } from '@perennial/domain/register/schema';
+import { openAt } from '@perennial/store/testing/open-at';
 import { expect, onTestFinished, test } from 'vitest';
 import { openPreventive } from '../testing/preventive.ts';
 import { reducerFlow } from '../testing/reducer-flow.ts';
@@ -62,7 +63,7 @@ test('deadlines and tickets follow a correction or a withdrawal, and customers h
     });
   };
   const get = async () => (await t.say('lei', 'GET', '/v1/advisories/SA-1')).json;
-  const openAt = (site) => t.store.tickets.openAt(t.scope, site, 10);
+  const open = (site) => openAt(t.store, t.scope, site);
   const seen = new Set();
   const newMails = async (step = 'send') => {
     expect((await t.post('lei', `/v1/advisories/SA-1/${step}`)).status).toBe(200);
@@ -82,9 +83,9 @@ test('deadlines and tickets follow a correction or a withdrawal, and customers h
   expect(await newMails()).toEqual([]);
   await write('5.3');
   expect(await newMails()).toEqual(['affects Plant 5.3']);
-  expect(await openAt('plant-0')).toHaveLength(1);
+  expect(await open('plant-0')).toHaveLength(1);
   await write('5.4');
-  expect([await newMails(), await openAt('plant-0')]).toEqual([['Correction Plant 5.3'], []]);
-  expect([await newMails('withdraw'), await openAt('plant-1')]).toEqual([['withdrawn Plant 5.4'], []]);
+  expect([await newMails(), await open('plant-0')]).toEqual([['Correction Plant 5.3'], []]);
+  expect([await newMails('withdraw'), await open('plant-1')]).toEqual([['withdrawn Plant 5.4'], []]);
   expect([await newMails('withdraw'), await newMails()]).toEqual([[], []]);
 });

@@ -39,7 +39,8 @@ export const pendingChanges = (
 
 export const pendingTenants = async (rows: Collections): Promise<string[]> => [
   ...(await rows.events.distinct('tenant', { unindexed: { $gt: 0 } })),
-  ...(await indexJobs(rows).distinct('tenant', waitingJobs)),
+  // By the state alone, so that the server reads one index key for each tenant, however large an import is.
+  ...(await indexJobs(rows).distinct('tenant', { state: waitingJobs.state })),
 ];
 
 export const markIndexed = async (rows: Collections, session: Session, ids: string[]): Promise<void> => {

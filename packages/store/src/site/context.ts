@@ -1,8 +1,6 @@
 /** What a new ticket notes of its site: the last change, the open tickets and the work under way. */
-import type { Scope } from '@perennial/domain/scope/rules';
 import type { SiteChange } from '@perennial/domain/ticket/context/rules';
 import { openStates } from '@perennial/domain/ticket/rules';
-import type { mongo } from 'mongoose';
 import type { Collections } from '../core/collections.ts';
 import { type HistoryQuery, historyPipeline, type Place } from './history.ts';
 
@@ -15,24 +13,6 @@ export type SiteContext = {
   runningWork: string[];
 };
 
-const openTickets = (filter: Place & { customer?: string }, limit: number): mongo.Document[] => [
-  { $match: { ...filter, state: { $in: openStates } } },
-  { $sort: { number: -1 } },
-  { $limit: limit },
-  { $project: { _id: 0, ticket: { $concat: ['T-', { $toString: '$number' }] } } },
-];
-
-export const readOpenTickets = (
-  rows: Collections,
-  { tenant, customer }: Scope,
-  site: string,
-  limit: number,
-): Promise<string[]> =>
-  rows.tickets
-    .aggregate<{ ticket: string }>(openTickets({ tenant, site, ...(customer && { customer }) }, limit))
-    .map(({ ticket }) => ticket)
-    .toArray();
-
 /** One round trip, because every opening waits for it. */
 export const readSiteContext = async (
   rows: Collections,
@@ -40,6 +20,12 @@ export const readSiteContext = async (
   { maxTickets, ...query }: SiteContextQuery,
 ): Promise<SiteContext> => {
   const { tenant, site } = place;
+  const tickets = [
+    { $match: { tenant, site, state: { $in: openStates } } },
+    { $sort: { number: -1 } },
+    { $limit: maxTickets },
+    { $project: { _id: 0, ticket: { $concat: ['T-', { $toString: '$number' }] } } },
+  ];
   const migrations = [
     { $match: { tenant, 'open': true, 'record.site': site } },
     { $project: { _id: 0, run: '$record.no' } },
@@ -51,7 +37,7 @@ export const readSiteContext = async (
   const found = await rows.registers
     .aggregate<SiteChange | { ticket: string } | { run: string }>([
       ...historyPipeline(rows, place, { ...query, limit: 1 }),
-      { $unionWith: { coll: rows.tickets.collectionName, pipeline: openTickets(place, maxTickets) } },
+      { $unionWith: { coll: rows.tickets.collectionName, pipeline: tickets } },
       { $unionWith: { coll: rows.migrations.collectionName, pipeline: migrations } },
       { $unionWith: { coll: rows.siteUpgrades.collectionName, pipeline: upgrades } },
     ])

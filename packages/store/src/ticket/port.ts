@@ -104,8 +104,6 @@ export interface TicketRepository {
   /** Whether `get` would return this ticket, which was read for the vendor. */
   isReadable(scope: Scope, ticket: TicketRecord): Promise<boolean>;
   list(scope: Scope, filter: TicketFilter): Promise<Page<TicketRecord>>;
-  /** Numbers of the tickets at a site that are neither closed nor cancelled, newest first. */
-  openAt(scope: Scope, site: string, limit: number): Promise<string[]>;
   /** Scope-free. What a new ticket notes of its site. */
   siteContext(tenant: string, site: string, query: SiteContextQuery): Promise<SiteContext>;
   /** Scope-free. The site's changes, upgrades, migrations and tickets' fixes, newest first. */

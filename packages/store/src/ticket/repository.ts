@@ -13,7 +13,7 @@ import { readPage } from '../core/read-page.ts';
 import { erasedFromFlush } from '../erasure/open-tickets.ts';
 import type { TicketRepository } from '../ports.ts';
 import { withReferenceData } from '../reference/unit.ts';
-import { readOpenTickets, readSiteContext } from '../site/context.ts';
+import { readSiteContext } from '../site/context.ts';
 import { readSiteHistory } from '../site/history.ts';
 import { claimKey, releaseKey } from './claim-key.ts';
 import { claimMerge } from './claim-merge.ts';
@@ -83,7 +83,6 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
     get: find,
     isReadable,
     list: listTickets(store),
-    openAt: (scope, site, limit) => readOpenTickets(rows, scope, site, limit),
     siteContext: (tenant, site, query) => readSiteContext(rows, { tenant, site }, query),
     changesAt: (tenant, site, query) => readSiteHistory(rows, { tenant, site }, query),
     countGuesses: (tenant, since) => countGuesses(rows, tenant, since),

@@ -27,13 +27,13 @@ const retiredWays: RetiredWay[] = [
       /^packages\/store\/src\/ticket\/(readers|flush|open|recover-opening|restamp)\.ts$/,
       // These work for the system or for staff.
       /^packages\/store\/src\/(alert|archive-index|concession|contract|erasure|opening|oversight|recalculation|ticket-import|watchdog)\//,
-      /^packages\/store\/src\/(delivery\/hold|run\/open-tickets|search\/(indexer|vocabulary)|ticket\/(complete-records|count-guesses|same-outage))\.ts$/,
+      /^packages\/store\/src\/(delivery\/hold|run\/open-tickets|search\/(indexer|pending|vocabulary)|ticket\/(complete-records|count-guesses|same-outage))\.ts$/,
       /^packages\/features\/src\/retention\//,
       // These read the tickets that their callers have chosen.
       /^packages\/store\/src\/(quarterly-report\/(facts|work-done)|search\/documents)\.ts$/,
       /^packages\/features\/src\/(annual-review\/queries\/what-if|inbox\/queries\/ticket-heads)\.ts$/,
       // These read no cancelled ticket, and only at a site or under a contract that the caller reads.
-      /^packages\/store\/src\/ticket\/open-at\.ts$/,
+      /^packages\/store\/src\/site\/context\.ts$/,
       /^packages\/features\/src\/(contract-year\/queries\/reads|monitor\/queries\/repository)\.ts$/,
     ],
     rule: 'limit a query of tickets to its reader with @perennial/store/ticket/readers',

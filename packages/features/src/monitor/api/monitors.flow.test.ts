@@ -1,6 +1,7 @@
 import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
 import { siteRow } from '@perennial/domain/register/schema';
 import { createLogger } from '@perennial/service-kit/logger';
+import { openAt } from '@perennial/store/testing/open-at';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -91,7 +92,7 @@ const aSite = async (monitors, { at = morning, ...more } = {}) => {
     },
     tickets: async () =>
       Promise.all(
-        (await store.tickets.openAt(scopeOf('lead'), site, 50)).map(
+        (await openAt(store, scopeOf('lead'), site)).map(
           async (no) => (await store.tickets.get(scopeOf('lead'), no)).record,
         ),
       ),

@@ -1,0 +1,10 @@
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Store } from '../ports.ts';
+
+/** The numbers of a site's open tickets, newest first. */
+export const openAt = async (
+  { tickets }: Pick<Store, 'tickets'>,
+  { tenant }: Pick<Scope, 'tenant'>,
+  site: string,
+  maxTickets = 50,
+): Promise<string[]> => (await tickets.siteContext(tenant, site, { before: 0, maxTickets })).openTickets;
