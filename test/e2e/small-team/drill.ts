@@ -20,7 +20,10 @@ export const completeDrill = async (world: World): Promise<void> => {
     '返回 true': 'SELECT count(*) = 4 FROM stock',
   });
   await inspect('backup-policy');
-  await submit(form);
+  await button(form, '设置策略').click();
+  await form.getByText(/^curl /).waitFor();
+  await page.keyboard.press('Escape');
+  await form.waitFor({ state: 'detached' });
   await haveChecksSigned(world);
 
   await startWork(world, '灾备演练');

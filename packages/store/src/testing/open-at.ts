@@ -1,9 +1,9 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Store } from '../ports.ts';
+import type { TicketRepository } from '../ticket/port.ts';
 
 /** The numbers of a site's open tickets, newest first. */
 export const openAt = async (
-  { tickets }: Pick<Store, 'tickets'>,
+  { tickets }: { tickets: TicketRepository },
   { tenant }: Pick<Scope, 'tenant'>,
   site: string,
   maxTickets = 50,
