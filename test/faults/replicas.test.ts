@@ -122,7 +122,8 @@ describe.runIf(process.platform === 'linux')('with two intake and two notificati
     expect(await statusesFor(stack.ready.keys.customer, `/${no}`)).toEqual([200, 200]);
     await whileStopped(senders, async () => {
       await reply(intakes[0], no);
-      await asLead(intakes[1], `/${no}/refile`, { site: 'bohai-tianjin', messages: [] });
+      const requester = { name: 'Zhao Lei', email: 'zhao.lei@bohai.example' };
+      await asLead(intakes[1], `/${no}/refile`, { site: 'bohai-tianjin', messages: [], requester });
       expect(await statusesFor(stack.ready.keys.customer, `/${no}`)).toEqual([404, 404]);
     });
     await expect
