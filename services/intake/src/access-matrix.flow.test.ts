@@ -313,6 +313,7 @@ test('what is open to everybody says why, and is nothing under /v1', () => {
       '/hooks/approval/:tenant/:no/:token/link-form',
       '/hooks/on-call/:token/:file',
       '/hooks/heartbeat/:token',
+      '/hooks/backup/:tenant/:site/:token',
       '/docs',
       '/healthz',
       '/metrics',

@@ -79,7 +79,7 @@ test('a read model may be written again without news by who has looked at the tr
   const look = { find: 'audit', ...inTransaction(1) };
   expect(faultsOf(look, again, commit())).toEqual([]);
   expect(faultsOf({ find: 'audit' }, again, commit())).toHaveLength(1);
-  expect(faultsOf(look, { insert: 'contracts', ...inTransaction(1) }, commit())).toHaveLength(1);
+  expect(faultsOf(look, { insert: 'credits', ...inTransaction(1) }, commit())).toHaveLength(1);
 });
 
 test('open tickets may be forgotten as a whole, the archive may not', () => {

@@ -1,6 +1,7 @@
 /**
  * Watches what the driver sends: a transaction that writes business rows also writes their audit event, and no such
- * row is written outside of one. One that writes reference data renews its version. What needs neither is listed here with its reason.
+ * row is written outside of one. One that writes reference data renews its version. What needs no
+ * audit event is listed here with its reason.
  */
 import type { Rows } from '@perennial/store/core/collections';
 
