@@ -3,7 +3,6 @@ import { emailChannel } from '@perennial/channels/email';
 import { outageToken, replyToken } from '@perennial/channels/email/trace';
 import { openStore } from '@perennial/features/open-store';
 import { expandNotice } from '@perennial/features/ticket/notices/expand';
-import { noticeRowOf } from '@perennial/store/ticket/write-events';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
@@ -76,10 +75,9 @@ test.each([
 
 test('only the requester of a lower level gets the outage link, and a program gets no acknowledgement', async () => {
   const linked = async (opened) => {
-    const { _id: id, ...row } = noticeRowOf(opened, ticket.event, 'ticket', 0);
     const deliveries = await expandNotice(
       { store, master, now: () => 0, intakeUrl: '', consoleUrl: '' },
-      { id, ...row },
+      { tenant, customer: opened.customer, workflowId: 'ticket', record: opened, event: ticket.event },
     );
     return deliveries.map(({ audience, payload }) => [
       audience,

@@ -7,7 +7,6 @@ import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { chooseSettings } from '@perennial/features/testing/settings';
 import { expandNotice } from '@perennial/features/ticket/notices/expand';
-import { noticeRowOf } from '@perennial/store/ticket/write-events';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -43,16 +42,15 @@ beforeAll(async () => {
 afterAll(() => store.close());
 
 const expand = (event: Partial<TicketEvent>, record: Partial<TicketRecord>, pagings = store.pagings) => {
-  const { _id: id, ...row } = noticeRowOf(
-    { ...ticket.record, ...record },
-    { ...ticket.event, data: {}, ...event },
-    'ticket',
-    0,
-  );
-  return expandNotice(
-    { store: { ...store, pagings }, now: () => 0, intakeUrl: '', consoleUrl: '' },
-    { id, ...row },
-  );
+  const whole = { ...ticket.record, ...record };
+  const notice = {
+    tenant: whole.tenant,
+    customer: whole.customer,
+    workflowId: 'ticket',
+    record: whole,
+    event: { ...ticket.event, data: {}, ...event },
+  };
+  return expandNotice({ store: { ...store, pagings }, now: () => 0, intakeUrl: '', consoleUrl: '' }, notice);
 };
 const routes = async (...given: Parameters<typeof expand>) =>
   (await expand(...given)).map((one) =>

@@ -6,7 +6,6 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { expandNotice } from '@perennial/features/ticket/notices/expand';
-import { noticeRowOf } from '@perennial/store/ticket/write-events';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -45,8 +44,15 @@ const expand = (
   event: Pick<TicketEvent, 'kind' | 'visibility' | 'data'>,
   over: Partial<typeof record> = {},
 ) => {
-  const { _id: id, ...row } = noticeRowOf({ ...record, ...over }, { ...ticket.event, ...event }, 'ticket', 0);
-  return expandNotice({ store, now: () => 0, intakeUrl: '', consoleUrl: '' }, { id, ...row });
+  const { tenant, customer } = { ...record, ...over };
+  const notice = {
+    tenant,
+    customer,
+    workflowId: 'ticket',
+    record: { ...record, ...over },
+    event: { ...ticket.event, ...event },
+  };
+  return expandNotice({ store, now: () => 0, intakeUrl: '', consoleUrl: '' }, notice);
 };
 
 const sentFor = async (...notice: Parameters<typeof expand>) =>

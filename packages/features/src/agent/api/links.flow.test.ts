@@ -14,7 +14,7 @@ import { mariadbMissing, startMariadb } from '@perennial/connectors/testing/mari
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { signText } from '@perennial/domain/upgrade/agent/keys';
 import { createLogger } from '@perennial/service-kit/logger';
-import { acceptUpgrades, upgradeOptions } from '@perennial/service-kit/upgrade';
+import { acceptUpgrades, serverOptionsOf } from '@perennial/service-kit/upgrade';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { aSiteAgent } from '../../testing/site-agents.ts';
 import { openWorld } from '../../testing/world.ts';
@@ -26,7 +26,7 @@ afterAll(() => Promise.all([world.close(), postgres.stop()]));
 const { store, clock } = world;
 
 const listen = async (upgrades) => {
-  const server = createServer(upgradeOptions(upgrades), (_, response) => response.end());
+  const server = createServer(serverOptionsOf(upgrades), (_, response) => response.end());
   const cut = acceptUpgrades(server, upgrades);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => {

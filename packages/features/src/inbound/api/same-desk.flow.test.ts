@@ -1,5 +1,5 @@
 /** The portal, the API and mail treat the same words and people alike. */
-import { withClient } from '@perennial/store/core/bulk-client';
+import { contextOf, withClient } from '@perennial/store/core/bulk-client';
 import { readTable } from '@perennial/tabular/read-table';
 import { afterAll, expect, test } from 'vitest';
 import { aBody } from '../../testing/tenant.ts';
@@ -13,12 +13,11 @@ const outage = '整个系统都登不上了，全厂停工';
 const short = { impact: 'user', urgency: 'normal', unknown: ['impact'] };
 const reviewsOf = async (no) => (await li.get(`/inbound?outcome=triage&ticket=${no}`)).json.items;
 const deactivate = (id) =>
-  withClient(world.uri, (client) =>
-    client
-      .db()
-      .collection('registers')
-      .updateOne({ register: 'people', id }, { $set: { 'row.deactivatedAt': '2026-01-05T00:00:00Z' } }),
-  );
+  withClient(world.uri, (client) => {
+    const { rows, transact } = contextOf(client);
+    const $set = { 'row.deactivatedAt': '2026-01-05T00:00:00Z' };
+    return transact((session) => rows.registers.updateOne({ register: 'people', id }, { $set }, { session }));
+  });
 const pagingsOf = (id) => world.store.pagings.list(world.scopeOf('lead'), { kind: 'ticket', id });
 
 test('an outage in the portal’s short form is a P1, also when the request is repeated', async () => {

@@ -43,10 +43,11 @@ const search = async (caller: Caller, q: string): Promise<string[]> =>
 
 const sideEffects = () =>
   withClient(world.uri, async (client) => {
-    const { starts, notices, deliveries, holdings, breaches, credits } = contextOf(client).rows;
-    const [workflows, ...others] = await Promise.all(
-      [starts, notices, deliveries, holdings, breaches, credits].map((rows) => rows.countDocuments()),
-    );
+    const { jobs, deliveries, holdings, breaches, credits } = contextOf(client).rows;
+    const [workflows, ...others] = await Promise.all([
+      ...['start', 'notice'].map((kind) => jobs.countDocuments({ kind })),
+      ...[deliveries, holdings, breaches, credits].map((rows) => rows.countDocuments()),
+    ]);
     return { workflows, others: others.reduce((sum, count) => sum + count) };
   });
 
