@@ -148,3 +148,12 @@ test('durations and instants are written out', () => {
   expect(formatDuration(0, 'en')).toBe('0 s');
   expect(formatInstant(0, 'Europe/Berlin')).toBe('1970-01-01 01:00:00 (UTC+01:00)');
 });
+
+test('the cause of a failed delivery is in the reader’s language, unless it is another server’s', () => {
+  const said = (data, locale) =>
+    eventText({ ...event, kind: 'delivery-failed', data }, record, locale, nameOf);
+  const data = { recipient: 'a@acme.example', error: 'No access', errorCode: 'sender.noAccess' };
+  expect(said(data, 'zh-CN')).toContain('a@acme.example: 收件人已无权查看');
+  expect(said(data, 'en')).toContain('No access');
+  expect(said({ error: '550 no such user' }, 'zh-CN')).toContain('550 no such user');
+});

@@ -9,9 +9,13 @@ import { formatDuration } from '@perennial/messages/format/duration';
 import { formatDeadline, formatInstant } from '@perennial/messages/format/time';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
-import type { Locale } from '@perennial/messages/translate';
+import type { Catalogue, Locale } from '@perennial/messages/translate';
+import { sender } from '@perennial/messages/zh-CN/findings/sender';
 import { lines } from './lines.ts';
 import { conflictText, correctionText } from './ticket-context.ts';
+
+/** An event already holds the English. */
+const deliveryErrors: Record<Locale, Catalogue> = { 'en': {}, 'zh-CN': sender };
 
 export type NoticeText = { subject: string; text: string };
 
@@ -105,7 +109,9 @@ const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf:
     heldOn: text(data.on),
     channel: labelOf('channel', data.channel),
     from: text(data.from),
-    failure: [text(data.recipient), text(data.error)].filter(Boolean).join(': '),
+    failure: [text(data.recipient), deliveryErrors[locale][text(data.errorCode)] ?? text(data.error)]
+      .filter(Boolean)
+      .join(': '),
     recipient: text(data.recipient),
     missed: data.isMissed ? 'yes' : '',
     resent: data.isResent ? 'yes' : '',

@@ -139,7 +139,7 @@ export type CommandBodies = {
   'cancel': { reason: string; refiledAs?: string };
   'alert-ended': { endedAt: number };
   /** A notification about the ticket was refused or bounced. `missed` is set if the customer has to hear it. */
-  'delivery-failed': { recipient: string; error: string; missed?: MissedMessage };
+  'delivery-failed': { recipient: string; error: string; errorCode?: string; missed?: MissedMessage };
   /** Staff have sent these deliveries again, or have told their recipient in another way. */
   'delivery-settled': { recipient: string; deliveries: string[]; isResent: boolean };
   /** Gives or corrects the rating of a ticket that was accepted or closed, or adds a remark. */

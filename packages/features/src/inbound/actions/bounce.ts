@@ -72,6 +72,8 @@ export const recordBounce = async (
     body: {
       recipient: delivery.address,
       error: bounce.reason,
+      // Parameters could hold personal data, so a message that has any stays English.
+      ...(delivery.lastErrorCode && !delivery.lastErrorParams && { errorCode: delivery.lastErrorCode }),
       ...(await missedBy(deps, scope, found.record, delivery)),
     },
   }).catch((e: unknown) => {
