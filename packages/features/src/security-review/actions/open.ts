@@ -8,6 +8,9 @@ import { findingTexts, systemScope } from '../../protection/actions/ticket.ts';
 import { openFinding } from '../../ticket/actions/finding.ts';
 import type { SecurityPolicy, SecurityReview } from '../records.ts';
 
+/** Of the one ticket that a site's reviews share. */
+export const fingerprintOf = (site: string): string => `security-review/site/${site}`;
+
 /** Replaces a review whose accounts were never all decided. Returns one that is running or awaits its signature. */
 export const openReview = async (
   { store, now }: Pick<UseCaseDeps, 'store' | 'now'>,
@@ -54,7 +57,7 @@ export const openDueReview = async (deps: UseCaseDeps, policy: SecurityPolicy): 
   // The next review continues this ticket with its findings, or ends it.
   await openFinding(deps, scope, {
     key: `security-review/${id}/${reviewDueAt(policy, last)}`,
-    fingerprint: `security-review/site/${id}`,
+    fingerprint: fingerprintOf(id),
     site: id,
     run: 'security-policy',
     level: 'P3',

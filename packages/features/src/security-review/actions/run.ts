@@ -16,6 +16,7 @@ import {
   readFindings,
   withErpAccounts,
 } from '../rules/checks.ts';
+import { fingerprintOf } from './open.ts';
 import { securitySettingsAt } from './settings.ts';
 
 const examine = async ({ store, now }: UseCaseDeps, runCheck: RunCheck, { tenant, site }: SecurityReview) => {
@@ -46,7 +47,7 @@ const trackFindings = async (deps: UseCaseDeps, review: SecurityReview): Promise
   const { tenant, no, site, checks } = review;
   if (checks.length === 0 || review.findingsTicket !== undefined) return;
   const scope = systemScope(tenant);
-  const fingerprint = `security-review/site/${site}`;
+  const fingerprint = fingerprintOf(site);
   const open = checks.filter(({ outcome }) => outcome !== 'passed');
   if (open.length === 0)
     return endFinding(
