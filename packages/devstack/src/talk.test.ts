@@ -26,7 +26,7 @@ test.each([
   expect(text).not.toContain('hunter2');
 });
 
-test('only a store without a vendor is told to run init', () => {
+test('init is suggested only for a store without a vendor', () => {
   const ready = { ...addressesOf(wantedPorts(), { root: '/r', dir: '/d' }), pids: {} };
   expect(summary(ready, '/d')).toContain('perennial init');
   expect(summary({ ...ready, hasVendor: true }, '/d')).not.toContain('perennial init');

@@ -7,7 +7,7 @@ import { type StartJob, startJob, startJobs, startKey, startOf } from './row.ts'
 
 const kind = 'start';
 
-/** A row is committed within this time of its `createdAt`, unless the store is in trouble itself. */
+/** The longest delay from a row's `createdAt` to its commit, in a healthy store. */
 const commitMs = 1_000;
 
 export const startOutbox = (context: StoreContext): StartOutbox => {

@@ -18,7 +18,7 @@ export type RelayDeps = {
   logger: Logger;
 };
 
-/** A job that is still unfinished after this time is due again, which restarts a workflow that was lost or never started. */
+/** An unfinished job is due again after this delay, which restarts a workflow that was lost or never started. */
 const jobLeaseMs = 30_000;
 /** Small, because a new page waits for the current batch. */
 const batch = 32;

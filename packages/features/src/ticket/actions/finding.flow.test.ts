@@ -29,7 +29,7 @@ let t: Awaited<ReturnType<typeof openPreventive>>;
 beforeAll(async () => {
   t = await openPreventive();
   t.world.flow.answer = reducerFlow(t.store, t.deps.now).answer;
-  // The group has no members, so the lead must stand in.
+  // The group has no members, so the lead is mailed instead.
   await t.store.registers.put(t.scope, 'groups', [{ id: 'wms', name: 'Inventory', members: [] }], 'test');
 });
 afterAll(() => t.close());
