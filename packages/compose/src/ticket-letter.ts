@@ -1,7 +1,6 @@
 /** What a customer is sent about a ticket: a person's words first, then their name, then one link. */
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { isAnswer } from '@perennial/domain/ticket/message/rules';
-import { firstDeadline } from '@perennial/domain/ticket/open';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
 import { formatDeadline } from '@perennial/messages/format/time';
@@ -54,9 +53,7 @@ const newsText = (event: TicketEvent, { ticket, locale, nameOf }: LetterView): s
   if (kind !== 'opened') return eventText(event, ticket, locale, nameOf);
   const site = placeName(ticket, 'site', ticket.context.siteName, locale);
   const module = placeName(ticket, 'module', nameOf('modules', ticket.module) ?? ticket.module, locale);
-  // Openings queued by an earlier release name no deadline; their record is the ticket as it was opened.
-  const opening = { ...event, data: { ...firstDeadline(ticket.clocks), ...data } };
-  return paragraphs(eventText(opening, ticket, locale, nameOf), `${site} · ${module}`);
+  return paragraphs(eventText(event, ticket, locale, nameOf), `${site} · ${module}`);
 };
 
 export const ticketLetter = (action: readonly TicketEvent[], view: LetterView): NoticeText => {

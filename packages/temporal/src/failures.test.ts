@@ -11,9 +11,14 @@ const grpc = (code: number) =>
 
 describe('a refusal of the workflow', () => {
   test('comes back with its code, its words and its details', () => {
-    const refused = ApplicationFailure.nonRetryable('not while new', 'ticket.illegalTransition', {
-      allowed: ['triage'],
-    });
+    const refused = ApplicationFailure.nonRetryable(
+      'not while new',
+      'ticket.illegalTransition',
+      {
+        allowed: ['triage'],
+      },
+      { message: 'not while new' },
+    );
     const error = asDomainError(new WorkflowUpdateFailedError('failed', refused));
     expect(error).toBeInstanceOf(DomainError);
     expect(error).toMatchObject({
@@ -29,11 +34,6 @@ describe('a refusal of the workflow', () => {
       ApplicationFailure.nonRetryable('secret', 'TypeError'),
     );
     expect(asDomainError(failed)).toBe(failed);
-  });
-
-  test('without details has none', () => {
-    const refused = ApplicationFailure.nonRetryable('gone', 'ticket.archived');
-    expect(asDomainError(new WorkflowUpdateFailedError('failed', refused))).toMatchObject({ details: {} });
   });
 });
 

@@ -41,12 +41,10 @@ const isText = (value: unknown): value is Text =>
 /** Converts a workflow's refusal, or an outage, to a `DomainError`. Other errors are returned unchanged. */
 export const asDomainError = (e: unknown): unknown => {
   if (e instanceof WorkflowUpdateFailedError && e.cause instanceof ApplicationFailure) {
-    const { type, message, details } = e.cause;
-    if (type && isErrorCode(type)) {
-      const [given, text] = details ?? [];
-      // A worker of an earlier release sends no message code.
-      return new DomainError(type, coded(isText(text) ? text : { message }), isDetails(given) ? given : {});
-    }
+    const { type, details } = e.cause;
+    const [given, text] = details ?? [];
+    if (type && isErrorCode(type) && isText(text))
+      return new DomainError(type, coded(text), isDetails(given) ? given : {});
   }
   if (e instanceof WorkflowNotFoundError)
     return new DomainError('ticket.archived', msg('ticket.archived'), {

@@ -299,6 +299,14 @@ export const missingIndexes = async (db: mongo.Db, only?: object): Promise<strin
   return (await Promise.all(missing)).flat();
 };
 
+export const dropIndexIfPresent = (
+  collection: Pick<mongo.Collection, 'dropIndex'>,
+  name: string,
+): Promise<unknown> =>
+  collection.dropIndex(name).catch((error: unknown) => {
+    if (!hasCode(error, indexNotFound)) throw error;
+  });
+
 /** Creates collections and indexes; repeating it changes nothing. Needs a client without a socket timeout. */
 export const ensureCollections = async (db: mongo.Db): Promise<void> => {
   const present = await collectionNames(db);
@@ -309,11 +317,5 @@ export const ensureCollections = async (db: mongo.Db): Promise<void> => {
       else if (!present.has(name)) await db.createCollection(name);
     }),
   );
-  for (const name of purgedCollections)
-    await db
-      .collection(name)
-      .dropIndex(ttlIndex)
-      .catch((error: unknown) => {
-        if (!hasCode(error, indexNotFound)) throw error;
-      });
+  for (const name of purgedCollections) await dropIndexIfPresent(db.collection(name), ttlIndex);
 };

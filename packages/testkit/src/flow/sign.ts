@@ -36,6 +36,7 @@ export const aManifest = (
   meaning: manifest.verdict === 'reject' ? 'rejected' : record.policy.meaning,
   verdict: 'approve',
   statement: record.statement,
+  ...(record.summary && { summary: record.summary }),
   record: record.record,
   policy: { id: record.policy.id, version: record.policy.version },
   authentication: 'password+totp',

@@ -119,7 +119,8 @@ test('a signature counts only for the summary that it names', async () => {
   const [signed, other] = [aSummary(), aSummary({ money: ['另收 ¥8,000.00。'] })];
   const evidence = withManifest({ summary: signed });
   expect(await judge(evidence, { record: { ...record, summary: signed } })).toHaveProperty('signed');
-  expect(await judge(evidence, { record: { ...record, summary: other } })).toMatchObject({
-    refused: 'signature.stale',
-  });
+  for (const unfit of [evidence, withManifest({})])
+    expect(await judge(unfit, { record: { ...record, summary: other } })).toMatchObject({
+      refused: 'signature.stale',
+    });
 });

@@ -35,8 +35,7 @@ const ofContent = ({ manifest: m }: Signature, { record, purpose }: Verification
   const { hash, version } = record.record;
   const sameRecord = m.record.hash === hash && m.record.version === version;
   const samePolicy = m.policy.id === record.policy.id && m.policy.version === record.policy.version;
-  // An earlier release, still running during an upgrade, shows and signs the statement alone.
-  const sameSummary = m.summary === undefined || isDeepStrictEqual(m.summary, record.summary);
+  const sameSummary = isDeepStrictEqual(m.summary, record.summary);
   return sameRecord && samePolicy && sameSummary ? undefined : 'signature.stale';
 };
 

@@ -43,6 +43,5 @@ export const askWorker = async <K extends JobKind>(
   if (!answer) throw new DomainError('internal', msg('migration.jobWithoutResult', { id }));
   if ('ok' in answer) return { job: id, answer: answer.ok };
   const { code, errors, ...text } = answer.problem;
-  // A worker of an earlier release sends no message code.
   throw new DomainError(code, coded(text), errors ? { errors } : {});
 };
