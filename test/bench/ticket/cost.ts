@@ -15,6 +15,8 @@ const gapMs = 125;
 const settleMs = 2_000;
 const burst = 200;
 const tenants = 100;
+/** A P1's first deadline in the demo's contract. */
+const acknowledgeMs = 15 * 60_000;
 
 type Figures = Record<string, number>;
 
@@ -28,6 +30,8 @@ const targets: Record<string, Target> = {
   opening_mail_ms: atMost(1),
   reply_mail_ms: atMost(1),
   p1_mail_ms: atMost(1),
+  page_ms: atMost(1),
+  breach_ms: atMost(1),
   tickets_per_s: { op: '>=', target: 1.6 },
   rest_mb: atMost(1.05),
   tenants_mb: atMost(1.05),
@@ -47,15 +51,11 @@ const paced = async (count: number, pauseMs: number, request: (index: number) =>
   return sent;
 };
 
-/** When the requesters' mails of these tickets' event `seq` were accepted by the mail server. */
-const mailedAt = async ({ db }: Desk, numbers: string[], seq: number): Promise<number[]> => {
-  const filter = {
-    tenant: 'demo-vendor',
-    ticket: { $in: numbers },
-    seq,
-    audience: 'requester',
-    state: 'sent',
-  };
+const toRequester = (seq: number): object => ({ seq, audience: 'requester' });
+
+/** When the mail server accepted a mail of each of these tickets. `which` selects one for each. */
+const mailedAt = async ({ db }: Desk, numbers: string[], which: object): Promise<number[]> => {
+  const filter = { tenant: 'demo-vendor', ticket: { $in: numbers }, state: 'sent', ...which };
   for (const deadline = Date.now() + 120_000; Date.now() < deadline; await wait(250)) {
     if ((await db.collection('deliveries').countDocuments(filter)) < numbers.length) continue;
     const sent = await db.collection('deliveries').find(filter).toArray();
@@ -71,8 +71,8 @@ const steadyRound = async (desk: Desk): Promise<Figures> => {
     opening: async (i: number) => numbers.push(await open(desk, `Ticket ${i}`)),
     reply: (i: number) => reply(desk, numbers[i] ?? '', `Reply ${i}`),
   };
-  const mailDelay = async (sent: { at: number }[], of: string[], seq: number): Promise<number> =>
-    median((await mailedAt(desk, of, seq)).map((at, i) => at - (sent[i]?.at ?? Number.NaN)));
+  const mailDelay = async (sent: { at: number }[], of: string[], which: object): Promise<number> =>
+    median((await mailedAt(desk, of, which)).map((at, i) => at - (sent[i]?.at ?? Number.NaN)));
   for (const [seq, [name, request]] of Object.entries(steps).entries()) {
     let sent: Awaited<ReturnType<typeof paced>> = [];
     const used = await cpuDuring(desk.pids, async () => {
@@ -81,16 +81,27 @@ const steadyRound = async (desk: Desk): Promise<Figures> => {
     });
     figures[`${name}_cpu_ms`] = sum(Object.values(used)) / tickets;
     figures[`${name}_ms`] = median(sent.map(({ tookMs }) => tookMs));
-    figures[`${name}_mail_ms`] = await mailDelay(sent, numbers, seq + 1);
+    figures[`${name}_mail_ms`] = await mailDelay(sent, numbers, toRequester(seq + 1));
   }
   const reads = await paced(tickets, 20, (i) => call(desk, `/tickets/${numbers[i]}`));
   const urgent: string[] = [];
   const outage = { impact: 'site', urgency: 'critical' };
   const sent = await paced(9, 250, async (i) => urgent.push(await open(desk, `Outage ${i}`, outage)));
+  const late: string[] = [];
+  const breaches: { at: number }[] = [];
+  await paced(5, 500, async (i) => {
+    const at = Date.now() + 3_000;
+    breaches.push({ at });
+    late.push(
+      await open(desk, `Late ${i}`, { ...outage, reportedAt: new Date(at - acknowledgeMs).toISOString() }),
+    );
+  });
   return {
     ...figures,
     read_ms: median(reads.map(({ tookMs }) => tookMs)),
-    p1_mail_ms: await mailDelay(sent, urgent, 1),
+    p1_mail_ms: await mailDelay(sent, urgent, toRequester(1)),
+    page_ms: await mailDelay(sent, urgent, { event: 'page' }),
+    breach_ms: await mailDelay(breaches, late, { event: 'clock-breached' }),
   };
 };
 
@@ -98,7 +109,7 @@ const steadyRound = async (desk: Desk): Promise<Figures> => {
 const burstRound = async (desk: Desk): Promise<Figures> => {
   const [numbers, began]: [string[], number] = [[], Date.now()];
   await timed(burst, 16, async (i) => numbers.push(await open(desk, `Burst ${i}`)));
-  await mailedAt(desk, numbers, 1);
+  await mailedAt(desk, numbers, toRequester(1));
   // Until format 10, the starts had a collection of their own.
   const waiting = async (): Promise<number> =>
     (await desk.db.collection('starts').countDocuments()) +

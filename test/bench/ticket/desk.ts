@@ -18,7 +18,7 @@ export type Desk = {
 };
 
 /** `checkout`: this one, or a folder with another release after its `npm ci` and set-up. */
-export const startDesk = async (checkout: string): Promise<Desk> => {
+export const startDesk = async (checkout: string, env: Record<string, string> = {}): Promise<Desk> => {
   const load = (file: string) => import(resolve(checkout, 'packages', file));
   const { startStack } = await load('testkit/src/stack/start.ts');
   const { openStore } = await load('features/src/open-store.ts');
@@ -26,7 +26,7 @@ export const startDesk = async (checkout: string): Promise<Desk> => {
   const { createDemoKeys } = await load('devstack/src/demo/keys.ts');
   const { ready, pids, stop } = await startStack({
     services: true,
-    serviceEnv: { LOG_LEVEL: 'error' },
+    serviceEnv: { LOG_LEVEL: 'error', ...env },
     seed: async ({ mongodb, intake }: Pick<Desk, 'mongodb' | 'intake'>) => {
       const store = openStore({ uri: mongodb });
       const sites = await seedRegisters(store, intake, Date.now());
@@ -60,11 +60,11 @@ export const startDesk = async (checkout: string): Promise<Desk> => {
 };
 
 /** A write has an idempotency key, as those of the console and the CLI do. */
-export const call = async (
+export const call = async <Answer = { no: string }>(
   { intake, key }: Pick<Desk, 'intake' | 'key'>,
   path: string,
   body?: object,
-): Promise<{ no: string }> => {
+): Promise<Answer> => {
   const headers = { Authorization: `Bearer ${key}` };
   const write = body && {
     method: 'POST',

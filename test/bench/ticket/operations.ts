@@ -54,7 +54,8 @@ const measure = async (checkout: string, reps: number, say: Say): Promise<Counts
     // By default, the profiler drops an entry that has waited a millisecond for its lock.
     await client.db('admin').command({ setParameter: 1, internalQueryGlobalProfilingLockDeadlineMs: 10_000 });
     await reply(desk, await open(desk, 'warm-up'), 'Warm-up');
-    await wait(5 * settleMs);
+    // After a start, every periodic task is due.
+    await wait(restMs);
     // First, because the watchdog also examines the tickets that the other steps leave open.
     for (let rep = 0; rep < reps; rep += 1) await count('rest', restMs / 1_000, () => wait(restMs));
     for (let rep = 0; rep < reps; rep += 1) {

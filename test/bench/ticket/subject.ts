@@ -3,6 +3,7 @@ import { chosen, type Measured, type Part, runParts, type Say } from '../part.ts
 import { bundleSize } from './bundle-size.ts';
 import { cost } from './cost.ts';
 import { evidence } from './evidence.ts';
+import { growth } from './growth.ts';
 import { intakeRates } from './intake-rates.ts';
 import { lifecycle } from './lifecycle.ts';
 import { operationCounts } from './operations.ts';
@@ -17,6 +18,7 @@ export const ticketCases = (against?: string): Record<string, Part<World>> => ({
   preview: previewLatency,
   cost: cost(against),
   operations: operationCounts(against),
+  growth,
   intake: intakeRates,
   lifecycle,
   projection: projectionLag,
