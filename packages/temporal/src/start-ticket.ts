@@ -63,7 +63,7 @@ export const startTicket = async (client: Client, t: TicketStart): Promise<void>
   await startOnce(
     client,
     'ticket',
-    { ...t.input, display },
+    { ...t.input, display, plansWallTime: true },
     {
       workflowId: t.workflowId,
       taskQueue: t.taskQueue ?? taskQueues.flow,

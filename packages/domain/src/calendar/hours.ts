@@ -2,6 +2,7 @@
 
 import { msg } from '@perennial/messages/message';
 import { DomainError } from '../errors.ts';
+import { wallTime } from '../sla/count/rules.ts';
 import type { Hours } from '../sla/policy/rules.ts';
 import { compileCalendar } from './compile.ts';
 import { dateOf, dayMs } from './dates.ts';
@@ -35,8 +36,7 @@ const ofWeekdays = memo(500, (key) => {
 
 /** Every second counts; dates are those of UTC. */
 const roundTheClock: BusinessHours = {
-  between: (from, to) => Math.max(0, to - from),
-  add: (from, amount) => from + amount,
+  ...wallTime,
   isOpen: () => true,
   nextOpen: (at) => at,
   addDays: (from, days, opts) =>

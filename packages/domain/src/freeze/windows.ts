@@ -7,7 +7,7 @@ import { dayOfLocal } from '../calendar/day-plan.ts';
 import { type Interval, mergeIntervals } from '../calendar/intervals.ts';
 import { weekdays } from '../calendar/rules.ts';
 import { instantsWithin, localAt, stretchesOf } from '../calendar/zone.ts';
-import { runningSpans } from '../sla/spans.ts';
+import { runningSpans } from '../sla/count/rules.ts';
 import { frozenSpans } from './frozen.ts';
 import type { MaintenanceWindows, OpenWindow, SiteSchedule } from './rules.ts';
 

@@ -2,24 +2,17 @@
 
 import { type BusinessHours, businessHours, type CalendarLookup } from '../calendar/hours.ts';
 import { addDays, dateAt, instantOn } from '../time/dates.ts';
-import type { DayTarget, StepAt } from './policy/rules.ts';
+import {
+  counted,
+  type DueTarget,
+  planUntil,
+  reachedAt,
+  runningSpans,
+  type Span,
+  wallTime,
+} from './count/rules.ts';
+import type { DayTarget } from './policy/rules.ts';
 import type { PlanRequest, PlanResult } from './rules.ts';
-import { runningSpans, type Span } from './spans.ts';
-
-const reachedAt = (hours: BusinessHours, spans: Span[], amount: number): number | null => {
-  let left = amount;
-  for (const span of spans) {
-    const open = span.to === undefined ? Number.POSITIVE_INFINITY : hours.between(span.from, span.to);
-    if (left <= open) return hours.add(span.from, left);
-    left -= open;
-  }
-  return null;
-};
-
-const counted = (hours: BusinessHours, spans: Span[], until: number): number =>
-  spans.reduce((sum, span) => sum + hours.between(span.from, Math.min(span.to ?? until, until)), 0);
-
-type DueTarget = { dueAt: number | null; targetMs: number };
 
 /**
  * The same wall time on the last working day, or that day's closing. A start on a closed day counts from the next opening:
@@ -42,7 +35,7 @@ const lastSecond = (timeZone: string, startedAt: number): number =>
 const afterPause = (spans: Span[], planned: number): number | null => {
   const pausedAt = spans.findLast(({ from }) => from < planned)?.to ?? planned;
   const later = spans.filter(({ from }) => from >= planned);
-  return pausedAt < planned ? reachedAt(businessHours({ kind: '24x7' }), later, planned - pausedAt) : planned;
+  return pausedAt < planned ? reachedAt(wallTime, later, planned - pausedAt) : planned;
 };
 
 /** Open time lost to pauses is added at the end. */
@@ -70,35 +63,9 @@ const dueTargetOf = (hours: BusinessHours, request: PlanRequest, spans: Span[]):
     : inWorkingDays(hours, request.startedAt, spans, target);
 };
 
-const stepAt = (
-  hours: BusinessHours,
-  spans: Span[],
-  startedAt: number,
-  { dueAt, targetMs }: DueTarget,
-  at: StepAt,
-): number | null => {
-  if ('pct' in at) return reachedAt(hours, spans, Math.floor((targetMs * at.pct) / 100));
-  const offset = 'beforeMs' in at ? -at.beforeMs : at.afterMs;
-  if (dueAt === null) return null;
-  if (at.time === 'wall') return Math.max(startedAt, dueAt + offset);
-  return reachedAt(hours, spans, Math.max(0, targetMs + offset));
-};
-
 /** `calendars` must resolve the request's business calendar. A 24x7 clock needs none. */
 export const planClock = (request: PlanRequest, calendars?: CalendarLookup): PlanResult => {
   const hours = businessHours(request.hours, calendars);
   const spans = runningSpans(request.startedAt, request.pauses);
-  const aim = dueTargetOf(hours, request, spans);
-  const elapsedMs = counted(hours, spans, request.stoppedAt ?? request.now);
-  return {
-    key: request.key,
-    ...aim,
-    elapsedMs,
-    overrunMs: Math.max(0, elapsedMs - aim.targetMs),
-    warnAt: request.warnAtPct.map((pct) => ({
-      pct,
-      at: reachedAt(hours, spans, Math.floor((aim.targetMs * pct) / 100)),
-    })),
-    stepsAt: request.steps.map((at) => stepAt(hours, spans, request.startedAt, aim, at)),
-  };
+  return planUntil(hours, request, spans, dueTargetOf(hours, request, spans));
 };

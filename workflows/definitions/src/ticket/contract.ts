@@ -18,6 +18,8 @@ export type TicketInput = {
   /** The contract's terms at opening; a ticket keeps them. */
   terms: ContractTerms;
   carried?: TicketState;
+  /** Unset in workflows that began before 0.5.0. A patch would cost each ticket an update of its search attributes. */
+  plansWallTime?: true;
 };
 
 /**

@@ -17,6 +17,7 @@
  */
 
 import { type Display, defaultDisplay, describedAs } from '@perennial/domain/flow/display/rules';
+import { planInWallTime } from '@perennial/domain/sla/count/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import {
@@ -77,7 +78,7 @@ export async function ticket(input: TicketInput): Promise<TicketRecord> {
     const shouldContinueAsNew = isHistoryLong() && tasks.isIdle();
 
     // Do the first of these that applies, and then look at the state again.
-    if (state.toPlan.length > 0) await planClocks(machine, activities);
+    if (state.toPlan.length > 0) await planClocks(machine, activities, input);
     else if (machine.needsFlush()) await flush(machine, activities, display);
     else if (isArchived(state.record) && !tasks.isOpeningApproval() && !state.wanted.tell) break;
     else if (wakeUps.needsLookup(state)) await wakeUps.lookUp(state);
@@ -104,15 +105,15 @@ const isHistoryLong = (): boolean => {
   return continueAsNewSuggested || historyLength >= historyLimit;
 };
 
-/** Calendar arithmetic depends on the host's time zone data, so it runs in a local activity. */
-const planClocks = async (machine: Machine, activities: Activities): Promise<void> => {
-  const { record } = machine.state;
+/** Calendar arithmetic depends on the host's time zone data, so it runs in a local activity. A 24x7 clock needs none. */
+const planClocks = async (machine: Machine, activities: Activities, input: TicketInput): Promise<void> => {
   const requests = planRequestsOf(machine.state, Date.now());
-  machine.dispatch({
-    type: 'planned',
-    requests,
-    plans: await activities.planClocks(record.tenant, requests),
-  });
+  const known = requests.flatMap((request) => planInWallTime(request) ?? []);
+  const plans =
+    input.plansWallTime && known.length === requests.length
+      ? known
+      : await activities.planClocks(input.record.tenant, requests);
+  machine.dispatch({ type: 'planned', requests, plans });
 };
 
 /** Writes the record and its new events to the store. If a command's caller waits for them, it writes them instead, which saves an activity. */
