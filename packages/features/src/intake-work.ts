@@ -1,10 +1,8 @@
-import type { Poller } from '@perennial/service-kit/poll';
 import type { IntakeDeps } from './api-deps.ts';
 import type { Store } from './store.ts';
 
 /** A module's `intake.ts`: what it does in the intake process, apart from its routes. */
 export type IntakeWork = {
-  startLoop?: (deps: IntakeDeps) => Poller;
   /** Receives the results of the checks that a site's agent runs on its own schedule. */
   onCheckResults?: (
     store: Store,

@@ -27,6 +27,7 @@ import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
+import { activeEveryMs } from '@perennial/store/health/repository';
 import { openAuthDatabase } from '@perennial/store/identity/auth-database';
 import { serviceKeyRing } from '@perennial/store/master-key/file';
 import { vendorDisplays } from '@perennial/store/vendor-display';
@@ -176,7 +177,6 @@ const deps: IntakeOptions = {
   softChecks: { temporal: temporalCheck({ connection, namespace }) },
 };
 const app = createIntake({ ...deps, demoDir });
-const moduleLoops = intakeWork.flatMap((work) => work.startLoop?.(deps) ?? []);
 const inbound = poll({
   work: () => drainInbound(deps).then(() => store.queues.dueInMs('inbound')),
   wakeUps: store.queues.wakeUps('inbound'),
@@ -185,7 +185,7 @@ const inbound = poll({
 });
 const liveness = poll({
   work: () => store.health.markActive('intake').then(() => false),
-  intervalMs: 4_000,
+  intervalMs: activeEveryMs,
   onError: (err) => logger.warn({ err }, 'failed to record that intake is active; will retry'),
 });
 const watchdog =
@@ -216,7 +216,6 @@ serve({
   onStopping: () => stopping.abort(),
   closers: [
     liveness.stop,
-    ...moduleLoops.map((loop) => loop.stop),
     async () => watchdog?.stop(),
     kfSync.stop,
     inbound.stop,

@@ -6,8 +6,8 @@ import type { AuditEvent } from '@perennial/domain/audit/rules';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
 
-type Stream = Pick<AuditEvent, 'tenant' | 'stream'>;
-type Head = { seq: number; hash: string };
+export type Stream = Pick<AuditEvent, 'tenant' | 'stream'>;
+export type Head = { seq: number; hash: string };
 
 /** By `headId`; none for a stream that has not begun. */
 export type Heads = Map<string, Head>;

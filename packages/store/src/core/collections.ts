@@ -111,7 +111,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
     };
     keyHolders: KeyHolderRow;
     referenceVersions: VersionRow;
-    counters: { _id: string; value: number; holder?: string };
+    counters: { _id: string; value: number; holder?: string; since?: number };
     /** `{tenant}/{no}`. */
     tickets: TicketRow;
     archive: TicketRow;

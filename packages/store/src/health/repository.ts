@@ -12,6 +12,8 @@ export interface HealthRepository {
   markActive(component: Component): Promise<void>;
   /** Ms since the last `markActive` of any replica; Infinity if there was none. */
   idleMs(component: Component): Promise<number>;
+  /** Since when intake has been up without interruption. Undefined while it is down. */
+  intakeUpSince(): Promise<number | undefined>;
   /** Ms for which the oldest due row has waited; 0 if none is due. A row that awaits its retry is not due. */
   overdueMs(queue: NotificationQueue): Promise<number>;
   /** Periodic tasks whose last run has failed all its attempts. */
@@ -19,6 +21,10 @@ export interface HealthRepository {
   /** Dead-lettered rows, counted up to 10,000. */
   parked(queue: NotificationQueue): Promise<number>;
 }
+
+/** Intake marks itself active this often. After three times as long, it counts as having been down. */
+export const activeEveryMs = 4_000;
+const downAfterMs = 3 * activeEveryMs;
 
 const keyOf = (component: Component): string => `active-${component}`;
 
@@ -29,7 +35,14 @@ const queueOf = (rows: StoreContext['rows'], queue: NotificationQueue) =>
 
 export const healthRepository = ({ rows, now }: StoreContext): HealthRepository => ({
   async markActive(component) {
-    await rows.counters.updateOne({ _id: keyOf(component) }, { $set: { value: now() } }, { upsert: true });
+    const at = now();
+    const wasUp = { $gte: ['$value', at - downAfterMs] };
+    const $set = { value: at, since: { $cond: [wasUp, { $ifNull: ['$since', at] }, at] } };
+    await rows.counters.updateOne({ _id: keyOf(component) }, [{ $set }], { upsert: true });
+  },
+  async intakeUpSince() {
+    const row = await rows.counters.findOne({ _id: keyOf('intake'), value: { $gte: now() - downAfterMs } });
+    return row?.since;
   },
   async idleMs(component) {
     const row = await rows.counters.findOne({ _id: keyOf(component) });

@@ -1,6 +1,7 @@
 import type { Change, TicketEvent } from '@perennial/domain/audit/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Entry } from '../audit/entry.ts';
+import type { Stream } from '../audit/heads.ts';
 import { hashOf } from '../core/hash.ts';
 
 export type Cause = { workflowId?: string; runId?: string };
@@ -41,3 +42,8 @@ export const entriesOf = (record: TicketRecord, events: TicketEvent[], cause: Ca
     cause: { ...cause, ...(event.requestId === undefined ? {} : { requestId: event.requestId }) },
   }));
 };
+
+export const streamOf = ({ record: { tenant, no } }: { record: TicketRecord }): Stream => ({
+  tenant,
+  stream: `ticket/${no}`,
+});

@@ -14,7 +14,7 @@ const left = (seq: number) => ({ rev: seq, seq, hash: `hash-${seq}` });
 
 test('returns an entry once, to the flush that directly follows it', () => {
   const memory = flushCache();
-  memory.keep(flushOf(2), left(2));
+  memory.keep(flushOf(2).workflowId, left(2));
   expect(memory.take(flushOf(3))).toEqual(left(2));
   expect(memory.take(flushOf(3))).toBeUndefined();
 });
@@ -27,12 +27,12 @@ test.each([
   ['another ticket', flushOf(3, 'ticket/north/T-1002')],
 ])('%s is not', (_, flush) => {
   const memory = flushCache();
-  memory.keep(flushOf(2), left(2));
+  memory.keep(flushOf(2).workflowId, left(2));
   expect(memory.take(flush)).toBeUndefined();
 });
 
 test('evicts the least recently written ticket first', () => {
   const memory = flushCache(2);
-  for (const id of ['a', 'b', 'a', 'c']) memory.keep(flushOf(2, id), left(2));
+  for (const id of ['a', 'b', 'a', 'c']) memory.keep(flushOf(2, id).workflowId, left(2));
   expect(['a', 'b', 'c'].map((id) => memory.take(flushOf(3, id)) !== undefined)).toEqual([true, false, true]);
 });

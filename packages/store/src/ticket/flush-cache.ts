@@ -10,7 +10,7 @@ export type LastWrite = { rev: number; seq: number; hash: string };
 export type FlushCache = {
   /** Evicts the entry, and returns it if this flush directly follows it. */
   take: (flush: TicketFlush) => LastWrite | undefined;
-  keep: (flush: TicketFlush, left: LastWrite) => void;
+  keep: (workflowId: string, left: LastWrite) => void;
 };
 
 export const flushCache = (maxEntries = 10_000): FlushCache => {
@@ -21,7 +21,7 @@ export const flushCache = (maxEntries = 10_000): FlushCache => {
       kept.delete(workflowId);
       return left && events[0]?.seq === left.seq + 1 && record.rev > left.rev ? left : undefined;
     },
-    keep: ({ workflowId }, { rev, seq, hash }) => {
+    keep: (workflowId, { rev, seq, hash }) => {
       kept.delete(workflowId);
       kept.set(workflowId, { rev, seq, hash });
       const [oldest] = kept.keys();

@@ -15,9 +15,9 @@ import { recordCommands } from '../flow/applied-commands.ts';
 import { requireContiguous, requireSameRecord, requireStored, withLaterRevision } from '../flow/conflicts.ts';
 import type { TicketFlush } from '../ports.ts';
 import { startKey } from '../start/row.ts';
-import { entriesOf } from './audit-entry.ts';
+import { entriesOf, streamOf } from './audit-entry.ts';
 import { type Plan, planEffects, writeEffects } from './effects.ts';
-import { type FlushCache, flushCache, type LastWrite } from './flush-cache.ts';
+import type { FlushCache, LastWrite } from './flush-cache.ts';
 import { positionAt } from './position.ts';
 import { restamp } from './restamp.ts';
 import { rowOf, type TicketRow, ticketKey } from './row.ts';
@@ -82,7 +82,6 @@ const writeRows = async ({ rows }: StoreContext, session: Session, changes: Chan
 };
 
 const keyOf = ({ record: { tenant, no } }: TicketFlush): string => ticketKey(tenant, no);
-const streamOf = ({ record: { tenant, no } }: TicketFlush) => ({ tenant, stream: `ticket/${no}` });
 
 /** A stream has no gaps, so all numbers up to its head are used. */
 const missingOf = (heads: Heads, flush: TicketFlush) => {
@@ -204,8 +203,7 @@ const writeAll = (
   }, budgetMs);
 
 /** Record and events of one flush, in one transaction. An older or repeated flush still adds the events that are missing. */
-export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
-  const memory = flushCache();
+export const flushTicket = (store: StoreContext, deps: TicketDeps, memory: FlushCache) => {
   const writeRound = async (round: PlannedFlush[], budgetMs?: number): Promise<Outcome[]> => {
     const attempt = () => writeAll(store, round, { ...deps, memory }, budgetMs);
     try {
@@ -224,7 +222,7 @@ export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
         const outcome = written[i];
         if (!outcome) return;
         outcomes.set(flush, outcome);
-        if (outcome.left) memory.keep(flush, outcome.left);
+        if (outcome.left) memory.keep(flush.workflowId, outcome.left);
       });
     }
     const changed = [...outcomes].flatMap(([{ archive }, { stale, row }]) => (stale || archive ? [] : [row]));

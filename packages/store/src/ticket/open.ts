@@ -1,6 +1,7 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
+import { type Head, type Heads, headId } from '../audit/heads.ts';
 import { batchedWrites } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
@@ -11,8 +12,9 @@ import { type Reserved, reserveAll } from '../entitlement/reserve.ts';
 import type { OpenOutcome, OpenWrite } from '../ports.ts';
 import { startLeaseMs } from '../start/port.ts';
 import { type StartJob, startJob, startJobs, startOf } from '../start/row.ts';
-import { entriesOf } from './audit-entry.ts';
+import { entriesOf, streamOf } from './audit-entry.ts';
 import { type Plan, planEffects, writeEffects } from './effects.ts';
+import type { FlushCache } from './flush-cache.ts';
 import type { KnownContracts } from './known-contracts.ts';
 import { positionAt } from './position.ts';
 import { restamp } from './restamp.ts';
@@ -29,6 +31,9 @@ type Opening = { scope: Scope; write: OpenWrite; plan: Plan; isSentHere: boolean
 
 const requestIdOf = ({ scope, write: { request } }: Opening): string | undefined =>
   request && requestKey(scope, request.key);
+
+/** `head`: of its audit stream. */
+type Opened = { workflowId: string; row: TicketRow; head: Head | undefined };
 
 type First = { bodyHash: string; no: string };
 
@@ -58,7 +63,7 @@ const insertAll = async (
   session: Session,
   openings: Opening[],
   reserved: Entry[],
-): Promise<TicketRow[]> => {
+): Promise<Opened[]> => {
   const writes = openings.map((o) => o.write);
   const requests = openings.flatMap((opening) => {
     const _id = requestIdOf(opening);
@@ -76,8 +81,14 @@ const insertAll = async (
         ];
   });
   if (requests.length > 0) await rows.requests.insertMany(requests, { session });
-  const tickets = writes.map(({ record }) => rowOf(record, positionAt(now())));
-  await rows.tickets.insertMany(tickets, { session });
+  const tickets = writes.map(({ record, start: { workflowId } }) => ({
+    workflowId,
+    row: rowOf(record, positionAt(now())),
+  }));
+  await rows.tickets.insertMany(
+    tickets.map(({ row }) => row),
+    { session },
+  );
   const events = writes.map(({ record, event, start }) => newEventRowOf(record, event, start.workflowId));
   await rows.events.insertMany(events, { session });
   await queueDeliveries(
@@ -92,8 +103,10 @@ const insertAll = async (
   const entries = writes.flatMap(({ record, event, start: { workflowId } }) =>
     entriesOf(record, [event], { workflowId }),
   );
-  await appendAudit(rows, session, [...entries, ...reserved]);
-  return tickets;
+  const heads: Heads = new Map();
+  await appendAudit(rows, session, entries, heads);
+  await appendAudit(rows, session, reserved);
+  return tickets.map((one) => ({ ...one, head: heads.get(headId(streamOf(one.row))) }));
 };
 
 type ContractOf = Awaited<ReturnType<KnownContracts>>;
@@ -130,7 +143,7 @@ const openFresh = async (
   session: Session,
   fresh: Opening[],
   contractOf: ContractOf,
-): Promise<{ reserved: Reserved; opened: TicketRow[] }> => {
+): Promise<{ reserved: Reserved; opened: Opened[] }> => {
   const reserved = await reserveAll(
     store,
     session,
@@ -158,7 +171,7 @@ const openAll = async (
   known: KnownContracts,
   openings: Opening[],
   budgetMs?: number,
-): Promise<{ answers: OpenOutcome[]; opened: TicketRow[] }> => {
+): Promise<{ answers: OpenOutcome[]; opened: Opened[] }> => {
   const contractOf = await known(openings.map((o) => o.write.record));
   // Callers have just looked for their keys. A repeat that came in between is a duplicate key, and the retry reads it.
   let isAfterCheck = true;
@@ -186,11 +199,16 @@ const openAll = async (
   }, budgetMs);
 };
 
-export const openTicket = (store: StoreContext, deps: TicketDeps) => {
+export const openTicket = (store: StoreContext, deps: TicketDeps, memory: FlushCache) => {
   const open = batchedWrites<Opening, Promise<OpenOutcome>>(async (openings, budgetMs) => {
     const { answers, opened } = await openAll(store, deps.contractOf, openings, budgetMs);
+    for (const { workflowId, row, head } of opened)
+      if (head) memory.keep(workflowId, { ...head, rev: row.rev });
     // Callers wait for the restamp; the next batch does not.
-    const restamped = restamp(store, opened);
+    const restamped = restamp(
+      store,
+      opened.map(({ row }) => row),
+    );
     return answers.map((answer) => restamped.then(() => answer));
   }, isOutage);
   return async (scope: Scope, write: OpenWrite): Promise<OpenOutcome> => {

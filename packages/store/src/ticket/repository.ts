@@ -19,6 +19,7 @@ import { claimKey, releaseKey } from './claim-key.ts';
 import { claimMerge } from './claim-merge.ts';
 import { countGuesses } from './count-guesses.ts';
 import { flushTicket } from './flush.ts';
+import { flushCache } from './flush-cache.ts';
 import { listTickets } from './list.ts';
 import { numberAllocator } from './number.ts';
 import { openTicket, requestKey } from './open.ts';
@@ -60,11 +61,12 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
     if (customer === undefined) return { tenant, no: { $in: numbers } };
     return { tenant, no: { $in: await readableAmong(rows, scope, numbers) }, visibility: 'public' as const };
   };
-  const [flush, withoutErased] = [flushTicket(store, deps), erasedFromFlush(store)];
+  const lastWrites = flushCache();
+  const [flush, withoutErased] = [flushTicket(store, deps, lastWrites), erasedFromFlush(store)];
   return {
     staffOnly: sharedRead((tenant: string) => staffOnlyTickets(rows, tenant)),
     nextNumber: numberAllocator(store),
-    open: openTicket(store, deps),
+    open: openTicket(store, deps, lastWrites),
     recoverOpening: recoverOpening(store, deps),
     async findRequest(scope, key) {
       const row = await requestRow(requestKey(scope, key));

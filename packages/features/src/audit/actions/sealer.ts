@@ -63,7 +63,7 @@ export const sealOnce = async (deps: SealerDeps, holder: string): Promise<number
 /** After a batch of this size, more events may be waiting. */
 const fullBatch = 256;
 
-/** The first event after a pause is sealed at once. Those of the next second share a transaction and a checkpoint. */
+/** The first event after a pause is sealed at once. Those of the next 1.5 s share a transaction and a checkpoint. */
 export const runSealer = (deps: SealerDeps, intervalMs = 500): Poller => {
   const { seals, master, logger, anchors = memoryAnchors() } = deps;
   const holder = randomUUID();
@@ -87,7 +87,7 @@ export const runSealer = (deps: SealerDeps, intervalMs = 500): Poller => {
       return sealed >= fullBatch || (isPending && intervalMs);
     },
     wakeUps: deps.queues?.wakeUps('audit'),
-    batchMs: 1_000,
+    batchMs: 1_500,
     intervalMs,
     onError: (err) => logger.warn({ err }, 'failed to read the pending audit events; will retry'),
   });

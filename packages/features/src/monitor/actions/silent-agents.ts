@@ -11,7 +11,7 @@ export const trackSilentAgents = async (deps: UseCaseDeps, tenant: string): Prom
   const { store } = deps;
   const [scope, now] = [systemScope(tenant), deps.now()];
   // No agent can be heard while intake is down.
-  const listeningSince = (await store.monitors.listeningSince()) ?? now;
+  const listeningSince = (await store.health.intakeUpSince()) ?? now;
   for (const { id, site: siteId, seenAt, createdAt } of await store.agents.list(scope))
     await attempt(deps, 'open or end the ticket of a silent agent', { tenant, agent: id }, async () => {
       const fingerprint = `agent-silent/${id}`;

@@ -415,7 +415,8 @@ test('a silent agent opens one ticket, but not for the time in which intake was 
   const { agent } = await store.agents.register(scopeOf('lead'), { id: 'quiet', site, customer: 'acme' });
   await store.agents.seen(agent, morning);
   const listenUntil = async (minutes) => {
-    for (; clock.now < morning + minutes * minute; clock.now += 10_000) await store.monitors.noteListening();
+    for (; clock.now < morning + minutes * minute; clock.now += 10_000)
+      await store.health.markActive('intake');
     await trackSilentAgents(deps, 'north');
     return tickets();
   };

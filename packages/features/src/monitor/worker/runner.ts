@@ -30,7 +30,7 @@ export const monitorRunner = ({ store, connectors, now, logger }: RunnerDeps) =>
     const [{ probe }, hours] = [settings, await hoursOf(store, monitor)];
     let found: Found;
     if (probe.how === 'heartbeat') {
-      const listeningSince = (await store.monitors.listeningSince()) ?? now();
+      const listeningSince = (await store.health.intakeUpSince()) ?? now();
       found = checkHeartbeat(monitor, probe, { at: now(), hours, listeningSince });
     } else {
       const reached = probe.how === 'command' ? await siteForScripts(store, monitor, site) : site;

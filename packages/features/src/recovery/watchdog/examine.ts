@@ -79,7 +79,8 @@ export const examine = async (
     if (known && now() - (known.restarts.at(-1) ?? 0) >= probationMs) await watchdog.clear(id);
     else if (known?.since !== undefined)
       await watchdog.save({ id, tenant, fault: known.fault, restarts: known.restarts });
-    if (kind === 'ticket' && run?.status === 'running') await alignPriority(context, workflow, run);
+    if (kind === 'ticket' && run?.status === 'running' && !isVerified(run))
+      await alignPriority(context, workflow, run);
     return diagnosis;
   }
   const stall = {

@@ -10,6 +10,8 @@ import { type Conditions, examine } from './examine.ts';
 /** What one pass may spend on the open records of each kind. Reading a history costs about as much as four status checks. */
 const sweepBudget = 40;
 const historyCost = 4;
+/** A small desk's few records would otherwise be examined in every pass. */
+const minRoundMs = 60_000;
 const maxSuspects = 200;
 const maxOverdue = 10;
 const overdueAfterMs = 20_000;
@@ -29,6 +31,7 @@ export const patrolOf = (
     taskQueue = taskQueues.flow,
   } = context;
   const cursors = new Map<WatchedKind, string>();
+  const roundsBegun = new Map<WatchedKind, number>();
   const verified = new Map<string, Verified>();
   let listedAt = Date.now() - 86_400_000;
 
@@ -76,6 +79,12 @@ export const patrolOf = (
       }
     };
     const sweep = async (kind: WatchedKind): Promise<void> => {
+      if (!cursors.has(kind)) {
+        const lastAt = roundsBegun.get(kind) ?? 0;
+        // After an outage, Temporal may have come back from a dump.
+        if (lastAt >= conditions.steadySince && now() - lastAt < minRoundMs) return;
+        roundsBegun.set(kind, now());
+      }
       const ids = await watchdog.open(kind, maxSuspects, cursors.get(kind));
       let spent = 0;
       for (const workflowId of ids) {

@@ -148,8 +148,8 @@ const causes = {
     await addSite(site, { checkAgent: 'plant' });
     await watch(site);
     const agents = { list: async () => [{ id: 'plant', site, seenAt: t.clock.now - hourMs }] };
-    const monitors = { ...t.store.monitors, listeningSince: async () => 0 };
-    await trackSilentAgents({ ...t.deps, store: { ...t.store, agents, monitors } }, 'north');
+    const health = { ...t.store.health, intakeUpSince: async () => 0 };
+    await trackSilentAgents({ ...t.deps, store: { ...t.store, agents, health } }, 'north');
   },
   'security-review/actions/decide.ts': async (site) => {
     const no = await review(site, []);
