@@ -112,6 +112,33 @@ export const startProduct = async (connections: Record<string, string>) => {
       // Reading a large record often would take CPU time from the freeze, which the workflow times itself.
       return until(no, ({ phase }) => phase === 'hypercare', 3_000);
     },
+    rollBack: async (no: string): Promise<MigrationRecord> => {
+      await people.lead.call('POST', `/v1/migrations/${no}/rollback`, z.unknown(), { reason: 'A test' });
+      return until(no, ({ outcome }) => outcome !== undefined);
+    },
+    /** Rejects unless the run is proven. */
+    prove: (no: string): Promise<string> => perennial('migrate', 'prove', no, '--deep'),
+    /** The activities that have begun, each with the process that runs it. */
+    runningSteps: async ({
+      workflow,
+    }: MigrationRecord): Promise<{ id: string; name: string; pid: number }[]> => {
+      const { raw } = await aside.temporal.client.workflow.getHandle(workflow.id).describe();
+      return (raw.pendingActivities ?? []).flatMap(({ activityId, activityType, lastWorkerIdentity }) =>
+        lastWorkerIdentity
+          ? [
+              {
+                id: `${raw.workflowExecutionInfo?.execution?.runId}/${activityId}`,
+                name: activityType?.name ?? '',
+                pid: Number.parseInt(lastWorkerIdentity, 10),
+              },
+            ]
+          : [],
+      );
+    },
+    workerPids: (): (number | undefined)[] => {
+      const pids = readReady(join(dir, 'stack'))?.pids;
+      return [pids?.worker, pids?.copyWorker];
+    },
     finish: async (no: string): Promise<MigrationRecord> => {
       await people.lead.call('POST', `/v1/migrations/${no}/finish-hypercare`, z.unknown(), {});
       return until(no, ({ outcome }) => outcome !== undefined);
@@ -129,9 +156,9 @@ export const startProduct = async (connections: Record<string, string>) => {
         longest = Math.max(longest, historyLength);
       return longest;
     },
-    /** Seconds of each activity during the downtime, or of a whole load-only run, from its scheduling to its result, and of the slow workflow tasks. */
-    stepSeconds: async ({ workflow, cutover }: MigrationRecord): Promise<[string, number][]> => {
-      const { frozenAt = 0, downtimeMs = Number.POSITIVE_INFINITY } = cutover ?? {};
+    /** Seconds of each activity during the last downtime, or of a whole load-only run, from its scheduling to its result, and of the slow workflow tasks. */
+    stepSeconds: async ({ workflow, cutover, rollback }: MigrationRecord): Promise<[string, number][]> => {
+      const { frozenAt = 0, downtimeMs = Number.POSITIVE_INFINITY } = rollback ?? cutover ?? {};
       const runs = (await historiesOf(aside.temporal.client, workflow.id)).map(({ events }) => events ?? []);
       return runs.flatMap((events) => {
         const byId = new Map(events.map((event) => [`${event.eventId}`, event]));

@@ -6,6 +6,7 @@ import { migrateApart } from './apart.ts';
 import { readBack, rowAtATime, runPipe } from './baseline.ts';
 import { fromMariadb } from './from-mariadb.ts';
 import { manyTables } from './many-tables.ts';
+import { mysqlCutover } from './mysql-cutover.ts';
 import { behindFreeze, findDigit } from './ours.ts';
 import { throughAgent } from './through-agent.ts';
 import { toMariadb } from './to-mariadb.ts';
@@ -101,6 +102,7 @@ export const migrateCases: Record<string, Part<Sizes>> = {
   agent: inWorld(throughAgent),
   memory: inWorld(memory),
   downtime: inWorld(downtime),
+  'mysql-cutover': ({ rows }, _, say) => mysqlCutover(rows, say),
   tables: ({ tables }, reps, say) => manyTables(tables, reps, say),
 };
 

@@ -123,7 +123,7 @@ export const loadSummary = (facts: MigrationFacts): Summary =>
       time: [t('load.time')],
       risk: [
         ...data.risk,
-        plan.target.kind === 'mysql' && t('load.stopped'),
+        plan.target.kind === 'mysql' && t(plan.loadOnly ? 'load.stopped' : 'load.fenced'),
         plan.staging && t(plan.staging.connection === 'built-in' ? 'load.staged' : 'load.stagedElsewhere'),
         !isFileSource(plan.source) && t('load.risk'),
         plan.notInService

@@ -4,7 +4,7 @@ import { names } from './postgres/names.ts';
 
 /** Change logs, a delivery's ledger, the fence of reverse replication, and their triggers, functions and sequences. */
 export const isOwnObject = (name: string): boolean =>
-  /(^|\.)perennial_(change_|delivery$|delivered_rows$|removed_rows$|reverse$|frozen|freeze|\w+_[0-9a-f]{10}_)/.test(
+  /(^|\.)perennial_(change_|delivery$|delivered_rows$|changed_rows$|alias$|gate$|removed_rows$|reverse$|frozen|freeze|\w+_[0-9a-f]{10}_)/.test(
     name,
   );
 

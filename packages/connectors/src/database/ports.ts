@@ -112,7 +112,7 @@ export type Counter = Position & { table: string; column: string };
 
 export type Counters = {
   read: (tables: readonly string[]) => Promise<Counter[]>;
-  /** Moves them past the stored values and `issued`. Absent where inserting a number does that, as in MySQL. */
+  /** Moves them past the stored values and `issued`. */
   advance?: (tables: readonly string[], issued: readonly Counter[]) => Promise<void>;
 };
 

@@ -1,5 +1,7 @@
 /** Lists post-cutover writes with their values, for manual transfer to the old system. */
 
+import { copyRowsBy } from '@perennial/connectors/database/delivery/live';
+import { mirrorState } from '@perennial/connectors/database/delivery/mirror-state';
 import {
   listLaterWrites,
   type LaterWrite as Noted,
@@ -9,6 +11,7 @@ import { wholeRowOf } from '@perennial/connectors/database/delta/source/whole-ro
 import { rowsWith, shapeOf } from '@perennial/connectors/database/delta/target-rows';
 import { hasLedgerTable } from '@perennial/connectors/database/ledger/has-table';
 import type { Jobs, LaterWrite } from '@perennial/domain/migration/job/rules';
+import { withPort } from '../migration/delivery/mirror.ts';
 import { infoOf } from '../migration/open-table.ts';
 import { listedTables } from '../migration/reverse-plan.ts';
 import type { OpenRun } from '../migration/run-context.ts';
@@ -19,6 +22,18 @@ type Row = Record<string, string | null>;
 const named = (columns: readonly string[], values: readonly (string | null)[]): Row =>
   Object.fromEntries(columns.map((column, i) => [column, values[i] ?? null]));
 
+/** A MySQL target's rows are read there: its mirror lags behind, and is emptied when the run ends. Returns the schema that has them. */
+const copyFromMysql = async (
+  run: OpenRun,
+  { table: name, key }: FollowedTable['main'],
+  keys: readonly (readonly string[])[],
+): Promise<string> => {
+  const table = (await mirrorState(run.target)).tables.find((one) => one.name === name);
+  if (!table) return run.schema;
+  await withPort(run, (port) => copyRowsBy(run.target, port, table, { by: [...key], keys }));
+  return 'pg_temp';
+};
+
 /** By the JSON of their keys. */
 const rowsNow = async (
   run: OpenRun,
@@ -27,10 +42,10 @@ const rowsNow = async (
 ): Promise<Map<string, Row>> => {
   const { tables } = await run.targetInfo();
   const columns = infoOf(tables, main.table, 'target').columns.map(({ name }) => name);
-  const of = { schema: run.schema, table: main.table, columns, by: main.key };
   const shape = await shapeOf(run.target, run.schema, main.table);
   const keys = writes.map(({ key }) => key).filter((key) => key.length > 0);
-  const rows = await rowsWith(run.target, { ...of, shape }, keys);
+  const schema = run.plan.target.kind === 'mysql' ? await copyFromMysql(run, main, keys) : run.schema;
+  const rows = await rowsWith(run.target, { schema, table: main.table, columns, by: main.key, shape }, keys);
   return new Map(
     rows.map((values) => {
       const row = named(columns, values);

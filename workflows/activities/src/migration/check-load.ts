@@ -4,6 +4,7 @@ import { smokeCheck } from '@perennial/connectors/database/cutover/smoke';
 import { textRows } from '@perennial/connectors/database/postgres/session';
 import { redirect, usedLiveTables } from '@perennial/connectors/database/rehearsal/redirect';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
+import { cutsOverIntoMysql } from '@perennial/domain/migration/plan/cuts-over-into-mysql';
 import { smokeChecksOf } from '@perennial/domain/migration/plan/smoke';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { capped } from '../flow/capped.ts';
@@ -11,8 +12,10 @@ import { accountLoad } from './accounting/account.ts';
 import { grantApplication } from './application.ts';
 import { trySequences } from './compare-sequences.ts';
 import { advanceTarget } from './counters.ts';
+import { smokeInMysql } from './delivery/smoke.ts';
 import type { StepDeps } from './deps.ts';
 import { rehearseLargeObjects } from './large-objects.ts';
+import { aliasOf } from './new-system.ts';
 import { loadName, skipping, stepOfRun } from './open-run.ts';
 import { quarantineFindings } from './quarantine-findings.ts';
 import { recordChecks } from './record-measured.ts';
@@ -22,10 +25,10 @@ import { stepResultOf } from './step-result.ts';
 import { writtenTables } from './written-tables.ts';
 
 /** A check may ask which system is in service; in the cutover it runs after the switch. */
-const pretendSwitch = ({ target, run, plan }: OpenRun): Promise<unknown> =>
-  target.query(
+const pretendSwitch = (run: OpenRun): Promise<unknown> =>
+  run.target.query(
     `INSERT INTO perennial.alias (name, side, run, fence) VALUES ($1, 'target', $2, 0) ON CONFLICT (name) DO UPDATE SET side = 'target'`,
-    [plan.cutover?.flip?.alias ?? plan.site, run],
+    [aliasOf(run), run.run],
   );
 
 const trySmokeChecks = async (run: OpenRun, isRehearsal: boolean): Promise<CheckResult[]> => {
@@ -35,6 +38,7 @@ const trySmokeChecks = async (run: OpenRun, isRehearsal: boolean): Promise<Check
   // A plan that is corrected while its rehearsal ends finds the copy gone. Its checks are tried on the load.
   if ((await textRows(target, 'SELECT FROM pg_namespace WHERE nspname = $1', [schema])).length === 0)
     return [];
+  if (cutsOverIntoMysql(plan)) return smokeInMysql(run, isRehearsal ? 'rehearsal' : 'load');
   if (!isRehearsal && checks.some(({ sql }) => /\b(insert|merge)\b/i.test(sql))) await advanceTarget(run);
   const results: CheckResult[] = [];
   for (const check of checks) {

@@ -10,6 +10,7 @@ import { compareAll } from './compare-all.ts';
 import { copyLane } from './copy-lane.ts';
 import { copyTables } from './copy-tables.ts';
 import { cutoverSteps } from './cutover-steps.ts';
+import { withMysqlCutover } from './delivery/cutover-steps.ts';
 import { deliver, withDelivery } from './delivery/steps.ts';
 import { deltaSteps } from './delta-steps.ts';
 import type { StepDeps } from './deps.ts';
@@ -66,4 +67,7 @@ const engineSteps = (deps: StepDeps): MigrationStepActivities =>
   });
 
 export const migrationSteps = (deps: StepDeps): MigrationStepActivities =>
-  withFileChecks(deps, withReload(deps, withDelivery(deps, withCatchUp(deps, engineSteps(deps)))));
+  withFileChecks(
+    deps,
+    withReload(deps, withMysqlCutover(deps, withDelivery(deps, withCatchUp(deps, engineSteps(deps))))),
+  );

@@ -15,6 +15,7 @@ import { asEvidence, msg, type Text } from '@perennial/messages/message';
 import { grantApplication } from './application.ts';
 import { compareSequences } from './compare-sequences.ts';
 import { sourcePositions } from './counters.ts';
+import { smokeInMysql } from './delivery/smoke.ts';
 import type { StepDeps } from './deps.ts';
 import { freezeLimitMs } from './freeze-limit.ts';
 import { loadName, stepOfRun, withoutSchemas, withoutSurvey } from './open-run.ts';
@@ -32,6 +33,11 @@ type CutoverSteps = Pick<
 
 const refused = (id: string, evidence: Text): StepResult =>
   stepResultOf([{ level: 'L3', id, verdict: 'failed', ...asEvidence(evidence) }]);
+
+const smokeChecks = (run: OpenRun): Promise<CheckResult[]> =>
+  run.plan.target.kind === 'mysql'
+    ? smokeInMysql(run, 'cutover')
+    : Array.fromAsync(smokeChecksOf(run.plan), (check) => smokeCheck(run.target, check));
 
 export const cutoverSteps = (deps: StepDeps): CutoverSteps => {
   const step = (of: CutoverRef, work: (run: OpenRun) => Promise<StepResult>): Promise<StepResult> =>
@@ -80,8 +86,7 @@ export const cutoverSteps = (deps: StepDeps): CutoverSteps => {
       ),
     smoke: (of) =>
       step(withoutSchemas(of), async (run) => {
-        const results: CheckResult[] = [];
-        for (const check of smokeChecksOf(run.plan)) results.push(await smokeCheck(run.target, check));
+        const results = await smokeChecks(run);
         await recordChecks(deps, { ...of, load: loadName, part: 'smoke', checks: results });
         const answer = results.length === 0 ? refused('smoke', msg('run.noSmoke')) : stepResultOf(results);
         if (answer.verdict !== 'passed') return answer;

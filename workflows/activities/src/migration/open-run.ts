@@ -192,6 +192,7 @@ const withTarget = async <T>(
       resolve,
       staging,
       target,
+      url: urlOf,
       connect,
       schema,
       liveSchema,

@@ -39,7 +39,7 @@ const refusedQueries = async (
   roles: readonly string[],
 ): Promise<Record<string, string>> => {
   const asked: { path: string; sql: string; role?: string }[] = [
-    ...(plan.cutover?.smoke ?? []).map(({ id: _, ...query }, i) => ({
+    ...((plan.target.kind === 'postgres' && plan.cutover?.smoke) || []).map(({ id: _, ...query }, i) => ({
       path: `/cutover/smoke/${i}/sql`,
       ...query,
     })),
@@ -88,14 +88,17 @@ export const factsOf = async (run: OpenRun, beats?: Heartbeat): Promise<PlanFact
     inspectTarget(run.target, run.schema, [...new Set([...written, ...parents, ...lookedUp])]),
     run.source.inspect?.([...new Set(run.plan.tables.flatMap((table) => [...tablesRead(table)]))]),
   ]);
+  // The mirror has neither MySQL's checks nor its expressions.
+  const ofEngine: PlanFacts = await (run.plan.target.kind === 'mysql'
+    ? targetFacts(run)
+    : expressionFacts(run, beats));
   return withTargetFacts(run, {
-    refusedQueries: await refusedQueries(run, target.roles),
     ...(await stagingFacts(run)),
     capture: await captureFacts(run, source),
     ...((await usesTunnel(run)) && { tunnelled: true }),
     ...(await textsOf(run, beats)),
-    // The mirror has neither MySQL's checks nor its expressions.
-    ...(await (run.plan.target.kind === 'mysql' ? targetFacts(run) : expressionFacts(run, beats))),
+    ...ofEngine,
+    refusedQueries: { ...ofEngine.refusedQueries, ...(await refusedQueries(run, target.roles)) },
     policed: { source: source?.policed ?? [], target: target.policed },
     ...(await loadFacts(run, target.rows)),
     seesLag: target.seesLag,

@@ -30,7 +30,7 @@ export const rehearseRollback = async (run: OpenRun): Promise<CheckResult[]> => 
     return way.broken.map(({ table, reason }) => ({ ...failed, table: table.name, evidence: clip(reason) }));
   if (way.broken.length > 0)
     return way.broken.map(({ table, reason }) => ({ ...failure(reason), table: table.name }));
-  const changes = await newChanges(run, way, plan.rehearsals?.connection);
+  const changes = await newChanges(run, way);
   try {
     await changes.begin();
     await freezeDatabase(target, [], { schema, tables: writtenTables(plan) });

@@ -163,11 +163,10 @@ export const openCapturePlan = async (run: OpenRun, late = false): Promise<Rever
 export const newChanges = async (
   run: OpenRun,
   { carried, listed, broken }: ReversePlan<ReverseTable | FollowedTable>,
-  connection = run.plan.target.connection,
 ): Promise<ChangeSource> => {
   await createLaterWrites(run.target);
   return postgresTriggers({
-    connectionString: await run.resolve(connection),
+    connectionString: await run.url(),
     schema: run.schema,
     tables: followedOf([...carried, ...listed, ...broken.map(({ table }) => table)]),
     name: slotName(run.run),
@@ -187,7 +186,7 @@ export const isCapturing = async ({ target, schema, run }: OpenRun): Promise<boo
 /** Peeks at pending writes without confirming them; only the run's own rounds do that. */
 export const waitingWrites = async (run: OpenRun, limit: number): Promise<readonly Change[]> => {
   const changes = await postgresTriggers({
-    connectionString: await run.resolve(run.plan.target.connection),
+    connectionString: await run.url(),
     schema: run.schema,
     tables: [],
     name: slotName(run.run),

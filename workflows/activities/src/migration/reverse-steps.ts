@@ -148,7 +148,9 @@ export const reverseSteps = (deps: StepDeps): ReverseSteps => ({
       await createCutover(run.target);
       await undoAttempt(run.target, run.run, of.fence);
       const way = await openCapturePlan(run, of.late);
-      if (way.carried.length > 0) await (await oldSystem(run)).end();
+      const mayHaveWritten =
+        way.broken.length > 0 && !of.late && run.plan.rollback?.strategy === 'reverse-delta';
+      if (way.carried.length > 0 || mayHaveWritten) await (await oldSystem(run)).end();
       await (await newChanges(run, way)).end();
       await allowEmptying(run.target);
       return passed();

@@ -13,17 +13,16 @@ import {
   createLaterWrites,
 } from '@perennial/connectors/database/delta/reverse/later-writes';
 import { undoSideEffects } from '@perennial/connectors/database/delta/reverse/undo-side-effects';
-import { verifyBack } from '@perennial/connectors/database/delta/reverse/verify-back';
-import { openSource } from '@perennial/connectors/database/open-source';
-import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
+import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { evidenceOf } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { asEvidence, msg, sentences } from '@perennial/messages/message';
+import { compareBack, withSides } from './compare-back.ts';
 import { advanceSource } from './counters.ts';
 import type { StepDeps } from './deps.ts';
 import { freezeLimitMs } from './freeze-limit.ts';
 import { returnLargeObjects } from './large-objects.ts';
-import { dialectOf } from './open-changes.ts';
+import { withNewSystem } from './new-system.ts';
 import { stepOfRun, withoutSurvey } from './open-run.ts';
 import { openTable } from './open-table.ts';
 import { isCapturing, oldSystem, openReversePlan } from './reverse-plan.ts';
@@ -98,87 +97,70 @@ const receiving = async (run: OpenRun): Promise<string[]> => {
 
 const scopeOf = ({ schema, plan }: OpenRun): FreezeScope => ({ schema, tables: writtenTables(plan) });
 
-export const rollbackSteps = (deps: StepDeps): RollbackSteps => {
-  const waitForTargetWriters = (run: OpenRun, signal: AbortSignal): Promise<StepResult> =>
-    waitForWriters(msg('run.newSystem'), () => writersOf(run.target), signal);
-  return {
-    checkReverse: (of) =>
-      stepOfRun(deps, withoutSurvey(of), async (run) => stepResultOf(await unreplicatedChecks(run, of.late))),
-    freezeTarget: (of) =>
-      stepOfRun(deps, withoutSurvey(of), async (run, { signal }) => {
-        await createCutover(run.target);
-        // Use a separate session: the freeze must commit before the fence's lock is released.
-        const freezing = await run.connect();
-        const scope = { ...scopeOf(run), limitMs: freezeLimitMs(run, of) };
-        await fenced(run.target, rollbackFenceName(run), of.fence, () => freezeDatabase(freezing, [], scope));
-        return waitForTargetWriters(run, signal);
-      }),
-    unfreezeTarget: (of) =>
-      stepOfRun(deps, withoutSurvey(of), async (run) => {
-        await createCutover(run.target);
-        await undoAttempt(run.target, rollbackFenceName(run), of.fence);
-        await unfreezeDatabase(run.target);
-        return passed();
-      }),
-    verifyReverse: (of) =>
-      stepOfRun(deps, of, async (run, { signal, beat }) => {
-        const { carried, broken } = await openReversePlan(run, of.late);
-        const uncompared = (of.late ? [] : broken).map(
-          ({ table: { name: table }, reason }): Check => ({
-            level: 'L0',
-            id: 'back.stalled',
-            verdict: 'inconclusive',
-            table,
-            ...evidenceOf('reverse.stalled', { table, reason }),
-          }),
+export const rollbackSteps = (deps: StepDeps): RollbackSteps => ({
+  checkReverse: (of) =>
+    stepOfRun(deps, withoutSurvey(of), async (run) => stepResultOf(await unreplicatedChecks(run, of.late))),
+  freezeTarget: (of) =>
+    stepOfRun(deps, withoutSurvey(of), async (run, { signal }) => {
+      await createCutover(run.target);
+      return withNewSystem(run, async (system) => {
+        await fenced(run.target, rollbackFenceName(run), of.fence, () =>
+          system.freeze(freezeLimitMs(run, of)),
         );
-        const largeObjects = of.late ? [] : await returnLargeObjects(run);
-        if (carried.length === 0)
-          return stepResultOf([...(await unreplicatedChecks(run, of.late)), ...uncompared, ...largeObjects]);
-        const fresh = await openSource(run.plan.target, run.resolve);
-        try {
-          const { source, schema, target: ledger } = run;
-          const sides = {
-            run: run.run,
-            source,
-            ledger,
-            fresh,
-            schema,
-            signal,
-            beat,
-            ...(await dialectOf(run)),
-          };
-          const old = await oldSystem(run);
-          await undoSideEffects({ ...sides, old }, carried, await receiving(run)).finally(() => old.close());
-          await advanceSource(run, await receiving(run));
-          const compared = await verifyBack({ ...sides, tables: carried, level: run.plan.verify.level });
-          return stepResultOf([
-            ...(await unreplicatedChecks(run, of.late)),
-            ...uncompared,
-            ...largeObjects,
-            ...compared,
-          ]);
-        } finally {
-          await fresh.close();
-        }
-      }),
-    returnWrites: (of) =>
-      stepOfRun(deps, withoutSurvey(of), async (run, beats) => {
-        // Users were never switched, or their writes have been returned already.
-        if (of.interrupted && !(await isCapturing(run))) return passed({ counts: { caughtUp: 1 } });
-        await freezeDatabase(run.target, [], scopeOf(run));
-        const still = await waitForTargetWriters(run, beats.signal);
-        if (still.verdict !== 'passed') return still;
-        const answer = await lastReverseRound(run, beats);
-        const largeObjects = stepResultOf(await returnLargeObjects(run));
-        if (largeObjects.findings.length > 0) return largeObjects;
+        return waitForWriters(msg('run.newSystem'), system.writers, signal);
+      });
+    }),
+  unfreezeTarget: (of) =>
+    stepOfRun(deps, withoutSurvey(of), async (run) => {
+      await createCutover(run.target);
+      await undoAttempt(run.target, rollbackFenceName(run), of.fence);
+      await withNewSystem(run, (system) => system.unfreeze());
+      return passed();
+    }),
+  verifyReverse: (of) =>
+    stepOfRun(deps, of, async (run, beats) => {
+      const { carried, broken } = await openReversePlan(run, of.late);
+      const uncompared = (of.late ? [] : broken).map(
+        ({ table: { name: table }, reason }): Check => ({
+          level: 'L0',
+          id: 'back.stalled',
+          verdict: 'inconclusive',
+          table,
+          ...evidenceOf('reverse.stalled', { table, reason }),
+        }),
+      );
+      const largeObjects = of.late ? [] : await returnLargeObjects(run);
+      if (carried.length === 0)
+        return stepResultOf([...(await unreplicatedChecks(run, of.late)), ...uncompared, ...largeObjects]);
+      const compared = await withSides(run, beats, async (sides) => {
+        const old = await oldSystem(run);
+        await undoSideEffects({ ...sides, old }, carried, await receiving(run)).finally(() => old.close());
         await advanceSource(run, await receiving(run));
-        for (const name of await fullyReplicatedTables(run)) {
-          const { writes } = await openTable(run, name);
-          await resealTable(run.target, { ...run, name, writes, signal: beats.signal });
-        }
-        await unfreezeDatabase(run.target);
-        return answer;
-      }),
-  };
-};
+        return compareBack(run, sides, carried);
+      });
+      return stepResultOf([
+        ...(await unreplicatedChecks(run, of.late)),
+        ...uncompared,
+        ...largeObjects,
+        ...compared,
+      ]);
+    }),
+  returnWrites: (of) =>
+    stepOfRun(deps, withoutSurvey(of), async (run, beats) => {
+      // Users were never switched, or their writes have been returned already.
+      if (of.interrupted && !(await isCapturing(run))) return passed({ counts: { caughtUp: 1 } });
+      await freezeDatabase(run.target, [], scopeOf(run));
+      const still = await waitForWriters(msg('run.newSystem'), () => writersOf(run.target), beats.signal);
+      if (still.verdict !== 'passed') return still;
+      const answer = await lastReverseRound(run, beats);
+      const largeObjects = stepResultOf(await returnLargeObjects(run));
+      if (largeObjects.findings.length > 0) return largeObjects;
+      await advanceSource(run, await receiving(run));
+      for (const name of await fullyReplicatedTables(run)) {
+        const { writes } = await openTable(run, name);
+        await resealTable(run.target, { ...run, name, writes, signal: beats.signal });
+      }
+      await unfreezeDatabase(run.target);
+      return answer;
+    }),
+});

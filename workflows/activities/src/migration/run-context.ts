@@ -17,6 +17,8 @@ export type OpenTarget = {
   staging?: StagingArea;
   /** A session of the target that writes the ledger and is shared within the activity. */
   target: Session;
+  /** Where `target` is connected to: of a MySQL target, its mirror. */
+  url: () => Promise<string>;
   /** Opens another target session. All are closed when the activity ends. */
   connect: () => Promise<Session>;
   /** Where this load writes: the plan's schema, or that of the rehearsal. */

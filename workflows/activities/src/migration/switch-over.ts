@@ -2,17 +2,15 @@
  * Moves users between the two systems. Two databases cannot commit together, so the statements are ordered such that the system
  * named by the alias is never frozen without a limit, wherever a link breaks.
  */
+
 import { fenced, undoAttempt } from '@perennial/connectors/database/cutover/fence';
-import { flip, unflip, unflipFrozen } from '@perennial/connectors/database/cutover/flip';
-import { hasFreezeExpired, unfreezeDatabase } from '@perennial/connectors/database/cutover/freeze';
 import type { CutoverRef, StepResult } from '@perennial/definitions/migration/activities';
 import { tablesRead } from '@perennial/domain/migration/check/reads';
 import { asEvidence, msg } from '@perennial/messages/message';
 import { freezeLimitMs } from './freeze-limit.ts';
+import { withNewSystem } from './new-system.ts';
 import type { OpenRun } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
-
-export const aliasOf = ({ plan }: OpenRun): string => plan.cutover?.flip?.alias ?? plan.site;
 
 /** Rollbacks are fenced separately from cutovers. */
 export const rollbackFenceName = ({ run }: OpenRun): string => `${run} rollback`;
@@ -42,9 +40,7 @@ export const holdSource = async (run: OpenRun, fence: number): Promise<StepResul
 };
 
 export const switchOver = async (run: OpenRun, fence: number): Promise<StepResult> => {
-  // An earlier run that was rolled back has left it frozen.
-  await unfreezeDatabase(run.target);
-  await flip(run.target, run.run, fence, aliasOf(run));
+  await withNewSystem(run, (system) => system.switchOver(fence));
   return (await holdSource(run, fence)) ?? passed();
 };
 
@@ -54,7 +50,7 @@ export const undoSwitchOver = async (run: OpenRun, of: CutoverRef): Promise<Step
   const leftMs = freezeLimitMs(run, of) ?? 0;
   const limitMs = leftMs > 0 ? leftMs : run.plan.cutover?.freezeMs;
   if (limitMs !== undefined) await run.source.freezing?.limit(limitMs);
-  await unflip(run.target, run.run, of.fence, aliasOf(run));
+  await withNewSystem(run, (system) => system.undoSwitchOver(of.fence));
   return passed();
 };
 
@@ -62,13 +58,13 @@ export const undoSwitchOver = async (run: OpenRun, of: CutoverRef): Promise<Step
 export const switchBack = async (run: OpenRun, fence: number, rollbackFence: number): Promise<StepResult> => {
   // The plan's own statements may not be repeatable, so they are left to the `unfreeze` step.
   const isBuiltIn = hasBuiltInFreeze(run);
-  // The switch must not wait for the commit of the fence's transaction.
-  const session = await run.connect();
-  return fenced(run.target, rollbackFenceName(run), rollbackFence, async () => {
-    if (isBuiltIn && !(await hasFreezeExpired(session))) await run.source.freezing?.unfreeze();
-    if (await unflipFrozen(session, run.run, fence, aliasOf(run))) return passed();
-    // This attempt or an interrupted one may have reopened the old system.
-    if (isBuiltIn) await freezeSource(run);
-    return expired();
-  });
+  return withNewSystem(run, (system) =>
+    fenced(run.target, rollbackFenceName(run), rollbackFence, async () => {
+      if (isBuiltIn && !(await system.hasFreezeExpired())) await run.source.freezing?.unfreeze();
+      if (await system.switchBack(fence)) return passed();
+      // This attempt or an interrupted one may have reopened the old system.
+      if (isBuiltIn) await freezeSource(run);
+      return expired();
+    }),
+  );
 };

@@ -124,7 +124,7 @@ export type MigrationStepActivities = {
    * Without it, fails if this run has switched users to the new system.
    */
   findLiveSystem(of: RunRef & { rollbackFence?: number | undefined }): Promise<StepResult>;
-  /** Writes the verified rows from staging into a MySQL target, and reads them back. */
+  /** Writes the verified rows from staging into a MySQL target, and reads them back. Before a cutover, it can be repeated. */
   deliver(of: RunRef): Promise<StepResult>;
   /** Measures what the customer is about to sign. Its findings can be accepted as risks. */
   reconcile(of: RunRef): Promise<StepResult>;

@@ -5,6 +5,7 @@ import { roundsDue } from './rounds.ts';
 import type { WorkflowState } from './state.ts';
 
 const stepsOf = ({ phase, terms }: MigrationRecord): StepName[] => {
+  if (phase === 'delta' && terms.delivers) return ['deliver', 'compareAll', 'checkLoad'];
   if (phase === 'delta') return terms.fullChecks ? ['compareAll', 'checkLoad'] : [];
   if (phase === 'rehearsal' && terms.fullChecks) return ['verifyInvariants', 'checkLoad'];
   return terms.loadOnly ? ['verifyInvariants', 'compareAll'] : ['verifyInvariants'];

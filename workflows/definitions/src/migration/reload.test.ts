@@ -44,6 +44,18 @@ test('a load closes only after the customer has signed and the files are still t
   expect(nextCommands(game.record(), lead)).toEqual(['reload']);
 });
 
+test('a cutover into MySQL delivers before the comparison, and goes on following the source while that fails', () => {
+  const game = play(aPlan({ target: delivered.target, staging })).through('go-no-go', failing('deliver'));
+  expect([game.record().phase, game.blockers()]).toMatchObject([
+    'delta',
+    [{ step: 'deliver', waivable: false }],
+  ]);
+  expect(game.asked.slice(-3)).toEqual(['deliver', 'compareAll', 'checkLoad']);
+  game.say('retry', {});
+  expect(stepsOf(game).slice(0, 2)).toEqual(['applyDelta', 'deliver']);
+  expect(game.record().phase).toBe('go-no-go');
+});
+
 test.each(['retry', 'accept-risk'] as const)(
   'a target that changed before the signature blocks until %s',
   (name) => {

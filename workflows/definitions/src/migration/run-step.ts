@@ -109,6 +109,7 @@ const longSteps: readonly StepName[] = [
   'checkTarget',
   'clearStaging',
 ];
+const slowInMysql: readonly StepName[] = ['startDelta', 'stopDelta', 'checkReverse', 'discardLoad'];
 const roundSteps: readonly StepName[] = ['applyDelta', 'applyReverse', 'closeReverse', 'returnWrites'];
 
 /** Short steps that go to the copy worker all the same, because the steps before them have filled its catalogue cache. */
@@ -119,6 +120,8 @@ const optionsOf = (step: StepName, { replaces, terms }: MigrationRecord): Activi
   if (replaces && (step === 'probe' || step === 'startDelta')) return long;
   // Also records a digest of the loaded rows.
   if (terms.loadOnly && step === 'setSequences') return long;
+  // These read every row of a MySQL target, or wait for the locks of all its tables.
+  if (terms.delivers && !terms.loadOnly && slowInMysql.includes(step)) return long;
   if (step === 'profile' || step === 'compareAll' || step === 'deliver') return slow;
   if (roundSteps.includes(step)) return rounds;
   return longSteps.includes(step) ? long : short;

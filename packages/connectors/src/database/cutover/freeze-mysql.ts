@@ -46,7 +46,11 @@ const secondsAfter = async (client: MysqlSession, ms: number): Promise<number> =
   (await serverSeconds(client)) + Math.floor(ms / 1_000);
 
 /** Our triggers, in the whole database or on one table. */
-const triggersIn = async (client: MysqlSession, database: string, table?: string): Promise<Trigger[]> => {
+export const triggersIn = async (
+  client: MysqlSession,
+  database: string,
+  table?: string,
+): Promise<Trigger[]> => {
   const rows = await textRows(
     client,
     `SELECT TRIGGER_NAME, EVENT_OBJECT_TABLE, LOWER(EVENT_MANIPULATION) FROM information_schema.TRIGGERS
@@ -72,7 +76,7 @@ const changeLogOf = (table: string, own: readonly Trigger[]): string | undefined
 };
 
 /** Sessions with an open transaction. Requires the PROCESS privilege. */
-const openTransactions = async (client: MysqlSession): Promise<string[]> => {
+export const openTransactions = async (client: MysqlSession): Promise<string[]> => {
   const rows = await textRows(
     client,
     `SELECT CONCAT(p.ID, ' ', p.USER) FROM information_schema.INNODB_TRX t JOIN information_schema.PROCESSLIST p
@@ -85,7 +89,7 @@ const openTransactions = async (client: MysqlSession): Promise<string[]> => {
  * One trigger on a change log freezes all InnoDB tables that write to it, because its error undoes their statement. That
  * saves three DDL statements of downtime for each of them.
  */
-const freeze = async (client: MysqlSession, database: string, limitMs?: number): Promise<void> => {
+export const freeze = async (client: MysqlSession, database: string, limitMs?: number): Promise<void> => {
   const until = limitMs === undefined ? undefined : await secondsAfter(client, limitMs);
   const existing = await triggersIn(client, database);
   const triggers = Map.groupBy(
@@ -167,7 +171,7 @@ export const keepFrozen = async (
 };
 
 /** A table that is being read does not keep the others frozen; the error comes at the end. */
-const unfreeze = (client: MysqlSession, database: string): Promise<void> =>
+export const unfreeze = (client: MysqlSession, database: string): Promise<void> =>
   exclusively(client, database, async () => {
     const busy = new Set<string>();
     for (const { name, table } of (await triggersIn(client, database)).filter(isFreeze)) {

@@ -19,16 +19,35 @@ const excerpt = (text: string): string => {
   return line.length <= 110 ? line : `${line.slice(0, 109).toWellFormed()}…`;
 };
 
-/**
- * Runs one statement as a role of the new system, if it names one, and rolls it back: it passes when it returns at least
- * one row. A missing right, an error and no row are failures; a check that could not be run at all is inconclusive.
- */
+const head = (id: string) => ({ level: 'L3', id }) as const;
+
+/** An error of the server is a failure. A check that could not be run at all is inconclusive. */
+export const smokeError = ({ id }: SmokeCheck, error: unknown): CheckResult => {
+  const isRefused =
+    error instanceof Error && 'code' in error && /^([0-9A-Z]{5}|ER_\w+)$/.test(String(error.code));
+  const verdict = isRefused ? 'failed' : 'inconclusive';
+  return { ...head(id), verdict, ...evidenceOf('smoke.error', { id, reason: excerpt(reasonOf(error)) }) };
+};
+
+/** A check passes when it returns at least one row. */
+export const smokeResult = ({ id, role, sql }: SmokeCheck, rows: number): CheckResult => {
+  const by = role === undefined ? msg('smoke.asMigrationUser') : msg('smoke.asRole', { name: role });
+  if (rows > 0) return { ...head(id), verdict: 'passed', ...asEvidence(msg('smoke.rows', { rows, by })) };
+  const params = { id, sql: excerpt(sql) };
+  const why =
+    role === undefined
+      ? evidenceOf('smoke.noRows', params)
+      : evidenceOf('smoke.noRowsAsRole', { ...params, role });
+  return { ...head(id), verdict: 'failed', ...why };
+};
+
+/** Runs one statement as a role of the new system, if it names one, and rolls it back. */
 export const smokeCheck = async (
   client: pg.Client,
-  { id, role, sql }: SmokeCheck,
+  check: SmokeCheck,
   trial?: SmokeTrial,
 ): Promise<CheckResult> => {
-  const head = { level: 'L3', id } as const;
+  const { id, role, sql } = check;
   let rows = 0;
   let isMeaningless = false;
   try {
@@ -41,19 +60,9 @@ export const smokeCheck = async (
       throw new Undo();
     });
   } catch (error) {
-    if (!(error instanceof Undo)) {
-      const known = error instanceof Error && 'code' in error && /^[0-9A-Z]{5}$/.test(String(error.code));
-      const verdict = known ? 'failed' : 'inconclusive';
-      return { ...head, verdict, ...evidenceOf('smoke.error', { id, reason: excerpt(reasonOf(error)) }) };
-    }
+    if (!(error instanceof Undo)) return smokeError(check, error);
   }
-  if (isMeaningless) return { ...head, verdict: 'skipped', ...evidenceOf('smoke.notRehearsed', { id }) };
-  const by = role === undefined ? msg('smoke.asMigrationUser') : msg('smoke.asRole', { name: role });
-  if (rows > 0) return { ...head, verdict: 'passed', ...asEvidence(msg('smoke.rows', { rows, by })) };
-  const params = { id, sql: excerpt(sql) };
-  const why =
-    role === undefined
-      ? evidenceOf('smoke.noRows', params)
-      : evidenceOf('smoke.noRowsAsRole', { ...params, role });
-  return { ...head, verdict: 'failed', ...why };
+  return isMeaningless
+    ? { ...head(id), verdict: 'skipped', ...evidenceOf('smoke.notRehearsed', { id }) }
+    : smokeResult(check, rows);
 };

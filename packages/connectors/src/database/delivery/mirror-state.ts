@@ -3,10 +3,13 @@ import type pg from 'pg';
 import { inTransaction } from '../ledger/transaction.ts';
 import { copyIn } from '../load/copy-in.ts';
 import { createMappingLedger, hasMappingLedger } from '../mapping/ledger.ts';
+import type { Shared } from '../ports.ts';
 import { copyOut } from '../postgres/copy-text/copy-out.ts';
 import { literal } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
 import type { MirrorTable } from './port.ts';
+
+export type LivePart = { table: string; entry: string; mapped: string[]; shared?: Shared | undefined };
 
 export type MirrorState = {
   /** Only an `open` mirror is rebuilt, and only a `loading` one is delivered. */
@@ -20,6 +23,16 @@ export type MirrorState = {
   touched?: true;
   /** Rows by table, once all are delivered. */
   delivered?: Record<string, number>;
+  /** The rest is of a run with a cutover. What each entry of the plan writes to each table. */
+  parts?: LivePart[];
+  /** The number of the last push. */
+  pushes?: number;
+  /** By table, as of the last full read-back: the rows that are not this run's, and the target's definition. */
+  verified?: Record<string, { others: number; definition: string }>;
+  /** The plan's tables that were equal to the old system's just before a rollback's freeze. */
+  comparedBack?: string[];
+  /** By table: the rows that differed from the ledger, unexplained, when reverse replication ended. */
+  unexplained?: Record<string, number>;
 };
 
 export const mirrorState = async (client: pg.Client): Promise<MirrorState> => {

@@ -2,10 +2,12 @@
 
 import type pg from 'pg';
 import { copyIn } from '../load/copy-in.ts';
-import { ident, identList, qualified } from '../postgres/identifier.ts';
+import { unescapeText } from '../postgres/copy-text/decode.ts';
+import { ident, identList, literal, qualified } from '../postgres/identifier.ts';
+import { names } from '../postgres/names.ts';
 import { textRows } from '../postgres/session.ts';
 import { isRefusal } from '../target/run-ddl.ts';
-import type { Batch, DeliveredPart, DeliveryPort, MirrorColumn, MirrorTable } from './port.ts';
+import type { Batch, DeliveredPart, DeliveryPort, MirrorColumn, MirrorTable, Reference } from './port.ts';
 
 /** Holds the rows of the load that this run replaces. */
 export const replacedSchema = 'replaced';
@@ -18,8 +20,8 @@ const isDate = (field: string): boolean => {
   return !day.startsWith('0000') && new Date(day).toJSON()?.startsWith(day) === true;
 };
 
-/** PostgreSQL has no zero dates, NUL characters or times beyond a day. These rows are never written back. */
-const fieldOf = (column: MirrorColumn | undefined, field: string): string => {
+/** PostgreSQL has no zero dates, NUL characters or times beyond a day. */
+export const fieldOf = (column: MirrorColumn | undefined, field: string): string => {
   if (field === '\\N') return field;
   if (column?.kind === 'bytes') return `\\\\x${field}`;
   if (column?.kind === 'time') return /^([01]\d|2[0-3]):/.test(field) ? field : '24:00:00';
@@ -28,14 +30,28 @@ const fieldOf = (column: MirrorColumn | undefined, field: string): string => {
   return field.replaceAll('\0', '\uFFFD');
 };
 
-const fill = async (
+/** Whether the mirror would hold another value than the target does. */
+export const isUnfit = (column: MirrorColumn | undefined, field: string): boolean =>
+  column?.kind !== 'bytes' && fieldOf(column, field) !== field;
+
+/** A key as the target prints it, as a list of typed constants. */
+export const keySql = ({ key, columns }: MirrorTable, printed: string): string =>
+  printed
+    .split('\t')
+    .map((field, i) => {
+      const column = columns.find(({ name }) => name === key[i]);
+      return `${literal(unescapeText(fieldOf(column, field)))}::${column?.type}`;
+    })
+    .join(', ');
+
+export const fill = async (
   client: pg.Client,
   relation: string,
   table: MirrorTable,
-  names: readonly string[],
-  batches: AsyncIterable<Batch>,
+  order: readonly string[],
+  batches: AsyncIterable<Batch> | Batch[],
 ): Promise<void> => {
-  const columns = names.map((name) => table.columns.find((column) => column.name === name));
+  const columns = order.map((name) => table.columns.find((column) => column.name === name));
   const lineOf = (row: string): string =>
     `${row
       .split('\t')
@@ -43,7 +59,7 @@ const fill = async (
       .join('\t')}\n`;
   // One COPY for each batch, so that a failure of the target leaves this session usable.
   for await (const rows of batches) {
-    const copy = copyIn(client, `${relation} (${identList(names)})`);
+    const copy = copyIn(client, `${relation} (${identList(order)})`);
     await copy.write(Buffer.from(rows.map(lineOf).join('')));
     await copy.end();
   }
@@ -74,13 +90,13 @@ export const rowText = (alias: string, columns: readonly string[]): string =>
 /** Copies the target's rows, except those that are in the relation `without`. */
 export const copyExisting = async (
   client: pg.Client,
-  port: DeliveryPort,
+  port: Pick<DeliveryPort, 'read'>,
   table: MirrorTable,
   { into, without, limit }: { into: string; without?: string; limit?: number },
 ): Promise<void> => {
-  const names = table.columns.map(({ name }) => name);
-  await fill(client, into, table, names, port.read(table.name, limit));
-  const key = table.key.length > 0 ? table.key : names;
+  const all = table.columns.map(({ name }) => name);
+  await fill(client, into, table, all, port.read(table, limit));
+  const key = table.key.length > 0 ? table.key : all;
   if (without)
     await client.query(
       `DELETE FROM ${into} t USING ${without} o WHERE ${rowText('t', key)} = ${rowText('o', key)}`,
@@ -107,22 +123,41 @@ const createSql = ({ name, columns, key, uniques, counter }: MirrorTable): strin
 /** The installer's rows violate the key, its parent's columns are not unique, or their types differ. */
 const unenforceable = ['23503', '42830', '42804'];
 
-/** A key that PostgreSQL cannot enforce is left out. The delivery checks all of them in the target. */
+/**
+ * A key that PostgreSQL cannot enforce is left out, and checked in the target. A live mirror takes deletions, which need the
+ * index, and the users' writes, which come in no order.
+ */
 const addForeignKeys = async (
   client: pg.Client,
   table: MirrorTable,
   mirrored: ReadonlySet<string>,
+  isLive: boolean,
 ): Promise<void> => {
+  const child = qualified('public', table.name);
   for (const { columns, table: parent, references } of table.foreignKeys.filter((key) =>
     mirrored.has(key.table),
-  ))
+  )) {
+    const add = `ALTER TABLE ${child} ADD FOREIGN KEY (${identList(columns)}) REFERENCES ${qualified('public', parent)} (${identList(references)})`;
     await client
-      .query(
-        `ALTER TABLE ${qualified('public', table.name)} ADD FOREIGN KEY (${identList(columns)}) REFERENCES ${qualified('public', parent)} (${identList(references)})`,
-      )
+      .query(isLive ? `${add} DEFERRABLE; CREATE INDEX ON ${child} (${identList(columns)})` : add)
       .catch((error: unknown) => {
         if (!isRefusal(error) || !unenforceable.includes(error.code ?? '')) throw error;
       });
+  }
+};
+
+/** Returns a test of whether the mirror enforces a foreign key of the target now. */
+export const enforcedKeys = async (client: pg.Client): Promise<(reference: Reference) => boolean> => {
+  const rows = await textRows(
+    client,
+    `SELECT c.relname, p.relname, (SELECT json_agg(attname) FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY (k.conkey))
+     FROM pg_constraint k JOIN pg_class c ON c.oid = k.conrelid JOIN pg_class p ON p.oid = k.confrelid
+     WHERE k.connamespace = 'public'::regnamespace`,
+  );
+  const idOf = (child: unknown, parent: unknown, columns: readonly string[]): string =>
+    JSON.stringify([child, parent, columns.toSorted()]);
+  const enforced = new Set(rows.map(([child, parent, columns]) => idOf(child, parent, names(columns))));
+  return ({ child, table, columns }) => enforced.has(idOf(child, table, columns));
 };
 
 /** `sample`: only whether a table has rows matters. */
@@ -131,6 +166,8 @@ type Mirror = {
   written: readonly string[];
   replaced: readonly DeliveredPart[];
   sample: boolean;
+  /** The run has a cutover. */
+  isLive: boolean;
 };
 
 const sampleRows = 1_000;
@@ -139,7 +176,7 @@ const sampleRows = 1_000;
 export const buildMirror = async (
   client: pg.Client,
   port: DeliveryPort,
-  { tables, written, replaced, sample }: Mirror,
+  { tables, written, replaced, sample, isLive }: Mirror,
 ): Promise<void> => {
   await client.query(`DROP SCHEMA IF EXISTS ${replacedSchema} CASCADE; CREATE SCHEMA ${replacedSchema}`);
   for (const table of tables) {
@@ -157,12 +194,13 @@ export const buildMirror = async (
     if (rows > 0) await copyExisting(client, port, table, { into, without });
   }
   const mirrored = new Set(tables.map(({ name }) => name));
-  for (const table of tables) if (written.includes(table.name)) await addForeignKeys(client, table, mirrored);
+  for (const table of tables)
+    if (written.includes(table.name)) await addForeignKeys(client, table, mirrored, isLive);
 };
 
 /** Setting a column's type also removes its planner statistics, which contain sample values. */
 export const emptyMirror = async (client: pg.Client): Promise<void> => {
-  await client.query(`DROP SCHEMA IF EXISTS ${replacedSchema} CASCADE`);
+  await client.query(`DROP SCHEMA IF EXISTS ${replacedSchema}, live CASCADE`);
   const statements = await textRows(
     client,
     `SELECT format('TRUNCATE public.%I CASCADE', tablename), 1 FROM pg_tables WHERE schemaname = 'public'

@@ -31,8 +31,10 @@ export type Part = {
   columns: string[];
   /** Known from the mapping, whether or not the database declares them. */
   references: Reference[];
-  /** Always in the same order. */
-  batches: (skip: number) => AsyncIterable<Batch>;
+  /** Its rows follow the source until a cutover. */
+  isLive?: true | undefined;
+  /** In the order of the key. `skip` rows have been delivered, the last of them with the key `after`. */
+  batches: (skip: number, after?: string) => AsyncIterable<Batch>;
 };
 
 /** `rows` were delivered; since then, `changed` of them were updated and `missing` deleted. */
@@ -45,15 +47,19 @@ export type DeliveredPart = Pick<Part, 'table' | 'entry' | 'origin' | 'columns'>
   rows: number;
   /** The rows that are still there, as they are now. */
   read: () => AsyncIterable<Batch>;
+  /** Those of them that nobody else has written. Only for a table with a key. */
+  untouched: () => AsyncIterable<Batch>;
 };
 
 export type DeliveryPort = {
   tableNames: () => Promise<string[]>;
   /** Omits tables that do not exist. */
   describe: (tables: readonly string[]) => Promise<MirrorTable[]>;
-  inspect: (written: readonly string[]) => Promise<Omit<DeliveryFacts, 'repeated'>>;
+  inspect: (written: readonly string[], cutsOver?: boolean) => Promise<Omit<DeliveryFacts, 'repeated'>>;
+  isSameAs: (url: string, schema: string | undefined) => Promise<boolean>;
   count: (table: string) => Promise<number>;
-  read: (table: string, limit?: number) => AsyncIterable<Batch>;
+  read: (table: MirrorTable, limit?: number) => AsyncIterable<Batch>;
+  rowsBy: (table: MirrorTable, by: string[], keys: Batch) => Promise<Batch>;
   /** Of all runs, except what was undone or replaced. */
   delivered: () => Promise<DeliveredPart[]>;
   /** The run that has replaced this one. */
@@ -62,6 +68,10 @@ export type DeliveryPort = {
   rehearse: (table: string, parts: readonly Part[], replaced: readonly string[]) => Promise<Problem[]>;
   /** Call it before any change. Disconnects an earlier attempt of this run, and waits for other runs. */
   lock: (run: string) => Promise<void>;
+  /** `lock` without waiting for other runs. */
+  takeOver: (run: string) => Promise<void>;
+  /** Leaves the port good for nothing else. The result counts a query's rows. With `alias`, it sees the target as in service. */
+  smokeSession: (alias?: string) => Promise<(sql: string) => Promise<number>>;
   /** Continues where it was interrupted. A batch is committed only if it reads back as it was sent. */
   write: (run: string, parts: readonly Part[]) => Promise<{ problems: Problem[]; tables: ReadBack[] }>;
   advance: (table: string, next: bigint) => Promise<void>;

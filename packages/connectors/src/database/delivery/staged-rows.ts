@@ -5,7 +5,7 @@ import type { Shared } from '../ports.ts';
 import { copyOut } from '../postgres/copy-text/copy-out.ts';
 import { ident, qualified } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
-import { copyDelivered, replacedSchema, rowText } from './mirror.ts';
+import { copyDelivered, keySql, replacedSchema, rowText } from './mirror.ts';
 import type { Batch, DeliveredPart, MirrorTable } from './port.ts';
 
 /** One entry's rows in one table. */
@@ -17,7 +17,7 @@ export type Staged = {
   mapped: string[];
   /** Those of them by which a row is recognised in another load. */
   identity: string[];
-  /** Whether the mirror has the rows of a replaced load. */
+  /** Whether a row keeps the unmapped id that it had in a replaced load. */
   replaces: boolean;
 };
 
@@ -32,36 +32,53 @@ const pairedSql = (staged: Staged): string => {
   return `${numbered(ownSql(staged))} t LEFT JOIN ${numbered(`${qualified(replacedSchema, staged.table.name)} t`)} o USING (perennial_key, perennial_copy)`;
 };
 
-export const deliveredColumns = ({ table: { key, counter }, mapped }: Staged): string[] => [
+export const deliveredColumns = ({
+  table: { key, counter },
+  mapped,
+}: Pick<Staged, 'table' | 'mapped'>): string[] => [
   ...new Set([...key, ...(counter ? [counter.column] : []), ...mapped]),
 ];
 
-const selectSql = (staged: Staged): string => {
+/** A column of the row `t`, as a batch has it. */
+export const deliveredField = ({ columns }: MirrorTable, name: string): string => {
+  const [value, kind] = [`t.${ident(name)}`, columns.find((column) => column.name === name)?.kind];
+  if (kind === 'bytes') return `encode(${value}, 'hex')`;
+  if (kind === 'boolean') return `${value}::int`;
+  return kind === 'timestamptz' ? `${value} AT TIME ZONE 'UTC'` : value;
+};
+
+export const keyIn = (alias: string, key: readonly string[]): string =>
+  key.map((name) => `${alias}.${ident(name)}`).join(', ');
+
+/** A live mirror may have changed since an interrupted delivery, so that continues after its last key. */
+export type Resume = { skip: number } | { after: string | undefined };
+
+const selectSql = (staged: Staged, resume: Resume): string => {
   const { table, mapped, replaces } = staged;
   const counter = table.counter?.column;
   const keptId =
     replaces && counter && table.key.length > 0 && !mapped.includes(counter) ? counter : undefined;
-  const fields = deliveredColumns(staged).map((name) => {
-    const [value, kind] = [`t.${ident(name)}`, table.columns.find((column) => column.name === name)?.kind];
-    if (name === keptId) return `coalesce(o.${ident(name)}, ${value})`;
-    if (kind === 'bytes') return `encode(${value}, 'hex')`;
-    if (kind === 'boolean') return `${value}::int`;
-    return kind === 'timestamptz' ? `${value} AT TIME ZONE 'UTC'` : value;
-  });
-  const order = table.key.map((_, i) => i + 1).join(', ') || 't.ctid';
-  return `SELECT ${fields.join(', ')} FROM ${keptId ? pairedSql(staged) : ownSql(staged)} ORDER BY ${order}`;
+  const fields = deliveredColumns(staged).map((name) =>
+    name === keptId ? `coalesce(o.${ident(name)}, t.${ident(name)})` : deliveredField(table, name),
+  );
+  const order = `ORDER BY ${table.key.map((_, i) => i + 1).join(', ') || 't.ctid'}`;
+  const select = `SELECT ${fields.join(', ')} FROM ${keptId ? pairedSql(staged) : ownSql(staged)}`;
+  if ('skip' in resume) return `${select} ${order} OFFSET ${resume.skip}`;
+  const rest =
+    resume.after === undefined ? 'true' : `(${keyIn('t', table.key)}) > (${keySql(table, resume.after)})`;
+  return `${select} AND ${rest} ${order}`;
 };
 
 /** Uses a session of its own, because a COPY that is left early makes it unusable. */
 export async function* readStaged(
   connect: () => Promise<pg.Client>,
   staged: Staged,
-  skip: number,
+  resume: Resume,
   signal: AbortSignal,
 ): AsyncGenerator<Batch> {
   const client = await connect();
   try {
-    for await (const { bytes } of copyOut(client, `${selectSql(staged)} OFFSET ${skip}`, signal))
+    for await (const { bytes } of copyOut(client, selectSql(staged, resume), signal))
       yield bytes.toString().slice(0, -1).split('\n');
   } finally {
     await client.end();

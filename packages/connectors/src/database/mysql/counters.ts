@@ -1,10 +1,12 @@
+import { ourMark } from '../cutover/freeze-mysql.ts';
 import { positionOf, stepUpTo } from '../cutover/sequence-state.ts';
+import { isOwnObject } from '../own-objects.ts';
 import type { Counter } from '../ports.ts';
-import { catalogColumns } from './catalog.ts';
-import { qualified } from './identifier.ts';
+import { catalogColumns, tablesIn } from './catalog.ts';
+import { ident, literal, qualified } from './identifier.ts';
 import type { CatalogColumn } from './kinds.ts';
 import { autoIncrementSeries, readSequence } from './sequences.ts';
-import { type MysqlSession, textRows } from './session.ts';
+import { endSession, type MysqlSession, openSession, textRows } from './session.ts';
 
 /** The sequence whose next number is the column's default. */
 export const defaultSequence = (column: CatalogColumn): { database: string; name: string } | undefined => {
@@ -32,4 +34,54 @@ export const readCounters = async (
     counters.push({ table, column, last: `${stepUpTo(start, next, step) - step}`, step: `${step}` });
   }
   return counters;
+};
+
+/**
+ * Moves AUTO_INCREMENT past numbers whose rows no longer exist. An insert that is rolled back does it without the ALTER privilege
+ * or a metadata lock. A table with INSERT triggers is left alone, because what they do may not roll back.
+ */
+export const advanceCounters = async (
+  connectionString: string,
+  database: string,
+  issued: readonly Counter[],
+): Promise<void> => {
+  const { client } = await openSession(connectionString);
+  const run = (sql: string) => textRows(client, sql);
+  try {
+    for (const sql of ['SET SESSION TRANSACTION READ WRITE', ourMark, 'SET foreign_key_checks = 0'])
+      await run(sql);
+    const own = new Map(
+      (
+        await readCounters(
+          client,
+          database,
+          issued.map(({ table }) => table),
+        )
+      ).map((one) => [one.table, one]),
+    );
+    for (const { table, column, last } of issued) {
+      const counter = own.get(table);
+      if (counter?.column !== column || BigInt(counter.last) >= BigInt(last)) continue;
+      const columns = await catalogColumns(client, database, table);
+      const triggers = await run(
+        `SELECT TRIGGER_NAME FROM information_schema.TRIGGERS
+         WHERE EVENT_OBJECT_SCHEMA = ${literal(database)} AND EVENT_OBJECT_TABLE = ${literal(table)} AND EVENT_MANIPULATION = 'INSERT'`,
+      );
+      const [engine] = (
+        await run(`SELECT ENGINE FROM information_schema.TABLES WHERE ${tablesIn(database, [table])}`)
+      ).flat();
+      if (engine !== 'InnoDB' || triggers.some(([name]) => !isOwnObject(name ?? ''))) continue;
+      // The other values are those of any row, so that they pass the table's checks. A duplicate moves the counter too.
+      const names = columns.flatMap(({ name, generation }) => (generation === '' ? name : []));
+      const values = names.map((name) => (name === column ? BigInt(last) : `t.${ident(name)}`));
+      await run('BEGIN');
+      await run(
+        `INSERT IGNORE INTO ${qualified(database, table)} (${names.map(ident)})
+         SELECT ${values} FROM (SELECT 1) AS one LEFT JOIN (SELECT * FROM ${qualified(database, table)} LIMIT 1) AS t ON TRUE`,
+      );
+      await run('ROLLBACK');
+    }
+  } finally {
+    await endSession(client);
+  }
 };

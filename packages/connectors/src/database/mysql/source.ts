@@ -12,7 +12,7 @@ import { addressOf } from './address.ts';
 import { type AsClient, refuseWarnings } from './as-client.ts';
 import { linesOf } from './block-lines.ts';
 import { catalogColumns } from './catalog.ts';
-import { readCounters } from './counters.ts';
+import { advanceCounters, readCounters } from './counters.ts';
 import { qualified } from './identifier.ts';
 import { introspect } from './introspect.ts';
 import { type KeyColumn, keyColumn } from './key-column.ts';
@@ -164,7 +164,15 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
     server: mysqlServer(pool),
     freezing: mysqlFreezing(connectionString, database),
     sequences: mariadbSequences(pool, database),
-    counters: { read: (tables) => pool.use((client) => readCounters(client, database, tables)) },
+    counters: {
+      read: (tables) => pool.use((client) => readCounters(client, database, tables)),
+      advance: (tables, issued) =>
+        advanceCounters(
+          connectionString,
+          database,
+          issued.filter(({ table }) => tables.includes(table)),
+        ),
+    },
     close: async () =>
       void (await Promise.all([pool, clientPool, ...snapshotPools.values()].map((one) => one.close()))),
   };

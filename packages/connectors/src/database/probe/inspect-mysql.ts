@@ -25,7 +25,7 @@ export const allGrants = async (client: MysqlSession): Promise<Allows> => {
 };
 
 /** With binary logging, creating triggers requires SUPER or log_bin_trust_function_creators. */
-const trusts = async (client: MysqlSession, allows: Allows): Promise<boolean> => {
+export const trusts = async (client: MysqlSession, allows: Allows): Promise<boolean> => {
   const [row] = await textRows(client, 'SELECT @@log_bin, @@log_bin_trust_function_creators');
   return row?.[0] !== '1' || row[1] === '1' || allows('SUPER');
 };

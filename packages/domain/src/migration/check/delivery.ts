@@ -1,6 +1,8 @@
 /** Checks a plan whose target is MySQL or MariaDB. The other checks see only its mirror in staging. */
+
 import { planFinding } from '../message.ts';
 import type { Plan } from '../plan/rules.ts';
+import { isFileSource } from '../plan/source-kind.ts';
 import type { DeliveryFacts, Finding, PlanFacts } from './rules.ts';
 
 const listed = (names: readonly string[]): string => [...new Set(names)].join(', ');
@@ -38,13 +40,18 @@ export const deliverySettingFindings = (plan: Plan): Finding[] => {
     largeObjects,
     sequences: sequences?.length,
     'rehearsals/connection': rehearsals?.connection,
+    ...Object.fromEntries(
+      (plan.cutover?.smoke ?? []).map(({ role }, i) => [`cutover/smoke/${i}/role`, role]),
+    ),
   };
   return [
-    ...(loadOnly ? [] : [planFinding('error', '/target/kind', 'deliver.loadOnly', {})]),
+    ...(loadOnly || !isFileSource(plan.source)
+      ? []
+      : [planFinding('error', '/target/kind', 'deliver.loadOnly', {})]),
     ...(staging ? [] : [planFinding('error', '/target/kind', 'deliver.staging', {})]),
     ...Object.entries(unsupported).flatMap(([path, value]) =>
       value
-        ? planFinding('error', `/${path}`, 'deliver.unsupported', { setting: path.replace('/', '.') })
+        ? planFinding('error', `/${path}`, 'deliver.unsupported', { setting: path.replaceAll('/', '.') })
         : [],
     ),
   ];
@@ -55,13 +62,23 @@ export const repeatedFindings = (repeated: DeliveryFacts['repeated']): Finding[]
     planFinding('error', '/target', isOther ? 'load.otherRows' : 'deliver.repeated', params, 'not-empty'),
   );
 
+const cutoverFindings = ({ cutover, isSource }: DeliveryFacts): Finding[] =>
+  cutover
+    ? [
+        ...cutover.keyless.map((table) => planFinding('error', '/target', 'deliver.keyless', { table })),
+        ...cutover.switchedBy.map((no) => planFinding('error', '/target', 'deliver.inService', { no })),
+        ...(cutover.trustsTriggers ? [] : [planFinding('error', '/target/connection', 'deliver.trust', {})]),
+        ...(isSource ? [planFinding('error', '/target/connection', 'deliver.isSource', {})] : []),
+      ]
+    : [];
+
 export const deliveryFindings = (plan: Plan, { delivery }: PlanFacts): Finding[] =>
   plan.target.kind === 'mysql'
     ? [
         ...deliverySettingFindings(plan),
-        planFinding('warning', '/target', 'deliver.stopped', {}, 'notice'),
+        planFinding('warning', '/target', plan.loadOnly ? 'deliver.stopped' : 'deliver.fenced', {}, 'notice'),
         ...(delivery
-          ? hazardFindings(delivery)
+          ? [...hazardFindings(delivery), ...cutoverFindings(delivery)]
           : [planFinding('warning', '/target', 'deliver.unchecked', {})]),
         ...repeatedFindings(delivery?.repeated ?? []),
       ]

@@ -93,6 +93,9 @@ export type DeliveryFacts = {
   /** Written tables without transactions, or with row history. */
   engines: readonly { table: string; engine: string }[];
   triggers: readonly { name: string; undoable: boolean }[];
+  /** Only for a plan with a cutover. `switchedBy`: the runs that have put the database in service. */
+  cutover?: { keyless: readonly string[]; trustsTriggers: boolean; switchedBy: readonly string[] };
+  isSource?: true;
   /** Runs that have delivered what this plan would deliver again, or (`isOther`) other rows into a table that `existingRows` lacks. */
   repeated: readonly { table: string; no: string; isOther?: boolean }[];
 };

@@ -110,7 +110,7 @@ const hasZeroDates = ({ columns }: TablePlan): boolean =>
 
 /** Matches tables and columns by name. Uncertain matches are left unmapped, with a comment. */
 export const draftPlan = (source: SchemaInfo, target: SchemaInfo, asked: DraftOptions = {}): Draft => {
-  const options = forTarget(asked, target);
+  const options = forTarget(asked, source, target);
   const sides = { source, target, zone: options.timeZone ?? defaultTimeZone };
   const { drafted, open } = draftTables(sides, options);
   const sorted = inLoadOrder(drafted, target);
@@ -143,7 +143,7 @@ export const draftPlan = (source: SchemaInfo, target: SchemaInfo, asked: DraftOp
     ...(usesLargeObjects(source) && { largeObjects: true }),
     ...(exclude.length > 0 && { exclude }),
     ...(application && { application }),
-    ...(options.loadOnly ? loadGates : cutoverGates(readableTables(tables, application), source)),
+    ...(options.loadOnly ? loadGates : cutoverGates(readableTables(tables, application), source, target)),
     ...(lossy.length > 0 && { irreversible: lossy }),
     ...(options.created && { createTarget: options.created.createTarget }),
   };

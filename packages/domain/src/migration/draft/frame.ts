@@ -39,11 +39,15 @@ export type DraftOptions = {
   appRole?: string;
 };
 
-/** A MySQL target is loaded through staging. Like a target that is not in service, it has no cutover. */
-export const forTarget = (options: DraftOptions, { engine }: SchemaInfo): DraftOptions => ({
+/** A MySQL target is loaded through staging. From files it has no cutover, like a target that is not in service. */
+export const forTarget = (
+  options: DraftOptions,
+  source: SchemaInfo,
+  { engine }: SchemaInfo,
+): DraftOptions => ({
   ...options,
   ...(engine === 'mysql' && { target: { ...options.target, kind: engine } }),
-  ...((engine === 'mysql' || options.notInService) && { loadOnly: true }),
+  ...(((engine === 'mysql' && isFileKind(source.engine)) || options.notInService) && { loadOnly: true }),
 });
 
 export const frameOf = (
@@ -91,8 +95,10 @@ export const loadGates: Gates = {
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
 /** Returns a row even if the table is empty. The verification checks rows; this checks that they can be queried. */
-const smokeSql = (tables: readonly TablePlan[]): string => {
+const smokeSql = (tables: readonly TablePlan[], { engine }: SchemaInfo): string => {
   const names = tables.map(({ to }) => to);
+  if (engine === 'mysql')
+    return `SELECT count(*) FROM (SELECT 1 FROM \`${names.at(-1)?.replaceAll('`', '``')}\` LIMIT 1) AS sample`;
   const { schema, table } = splitTableName(
     '',
     names.findLast((name) => !name.includes('.')) ?? names[0] ?? '',
@@ -101,7 +107,11 @@ const smokeSql = (tables: readonly TablePlan[]): string => {
 };
 
 /** Complete, so that a draft can be tried as it is. */
-export const cutoverGates = (tables: readonly TablePlan[], { engine }: SchemaInfo): Gates => ({
+export const cutoverGates = (
+  tables: readonly TablePlan[],
+  { engine }: SchemaInfo,
+  target: SchemaInfo,
+): Gates => ({
   ...loadGates,
   approvals: { load: 'change', goNoGo: 'two-of-three', waive: 'change', rollbackLate: 'two-of-three' },
   phases: {
@@ -116,7 +126,7 @@ export const cutoverGates = (tables: readonly TablePlan[], { engine }: SchemaInf
     checklist: [{ id: 'backup', title: 'Backup taken and restored once' }],
     countdownMs: hourMs / 6,
     freezeMs: 2 * hourMs,
-    smoke: [{ id: 'rows', sql: smokeSql(tables) }],
+    smoke: [{ id: 'rows', sql: smokeSql(tables, target) }],
     ...(isFileKind(engine) ? {} : { reverseWindowMs: 72 * hourMs }),
   },
   rollback: { strategy: isFileKind(engine) ? 'truncate' : 'reverse-delta' },

@@ -95,7 +95,7 @@ export const draftFromMapping = (
   asked: DraftOptions,
   { text, parameters }: MappingFile,
 ): Draft | { faults: FieldFault[] } => {
-  const options = forTarget(asked, target);
+  const options = forTarget(asked, source, target);
   const parsed = parseFile(text, false);
   if ('errors' in parsed) return { faults: parsed.errors };
   const refused = (faults: FieldFault[]) => ({ faults: withLines(faults, parsed.lineOf) });
@@ -142,7 +142,10 @@ export const draftFromMapping = (
   // Few mappings between products can be reversed, so one that can says so itself.
   const gates = loadOnly
     ? loadGates
-    : { ...cutoverGates(readableTables(tables, application), source), rollback: { strategy: 'truncate' } };
+    : {
+        ...cutoverGates(readableTables(tables, application), source, target),
+        rollback: { strategy: 'truncate' },
+      };
   const existing = draftExistingRows(tables, target);
   const additions = {
     ...paired,

@@ -1,12 +1,43 @@
 export const deliver = {
   'deliver.noDatabase': 'The MySQL connection names no database. Add it to the URL, or set `target.schema`.',
-  'deliver.loadOnly': 'A MySQL target is loaded once, without a cutover. Set `loadOnly: true`.',
+  'deliver.loadOnly': 'Files are loaded into MySQL without a cutover. Set `loadOnly: true`.',
   'deliver.staging':
     'A MySQL target is loaded through a staging server. Add `staging` with `connection: built-in`.',
   'deliver.unsupported':
     'A MySQL target does not support `{setting}`. It receives rows into the tables that its installer has created.',
   'deliver.stopped':
     'The new ERP must be stopped during the load. There is no reverse replication: what users enter there later does not reach the old system.',
+  'deliver.fenced':
+    'The new ERP’s database refuses all writes from the load until the cutover. Finish its set-up first.',
+  'deliver.keyless':
+    'A cutover cannot follow the rows of {table}. Give it a primary key that is not a floating-point number, or load it with a load-only plan.',
+  'deliver.inService':
+    '{no} has put this database in service, and a cutover would refuse its users’ writes. Use a load-only plan. If nobody uses it, delete that run’s row from perennial_alias.',
+  'deliver.otherCutover':
+    '{no} is cutting over into the same database, or has done so. Abort that run, or use a load-only plan.',
+  'deliver.isSource':
+    'The source and the target are the same database, so neither can be frozen alone. Install the new ERP in a database of its own.',
+  'deliver.trust':
+    'The target has a binary log, so only SUPER may create triggers. Run SET GLOBAL log_bin_trust_function_creators = ON.',
+  'deliver.counts':
+    '{table} has {rows} rows in MySQL, but should have {expected}. Undo what was changed there and retry, or reload the run.',
+  'deliver.unguarded':
+    'These tables in MySQL were altered or have lost their triggers since they were verified: {tables}. Retry, which verifies every row again.',
+  'deliver.outOfStep':
+    'The MySQL target no longer matches the staging database: one of them was restored, or perennial_gate was changed. The run cannot cut over. Reload it.',
+  'deliver.stagingLost':
+    'The run’s staging database is gone, as after a restore, so it can neither cut over nor roll back. Before the cutover, reload it. Afterwards, end hypercare.',
+  'deliver.gateGone':
+    'The table perennial_gate is gone from the MySQL target, so users’ writes are no longer captured and the run cannot roll back.',
+  'deliver.followed': 'Rows of {table} in MySQL that are as the migration or the users wrote them: {rows}.',
+  'deliver.since':
+    'All rows of {table} were accounted for when reverse replication ended. Of {rows}, changed or deleted since: {later}.',
+  'deliver.unexplained':
+    'Rows of {table} that had changed without a captured write when reverse replication ended: {rows}.',
+  'deliver.unsure':
+    'Rows of {table} differ from the ledger, and the users’ writes that might explain them were not read. While hypercare lasts, prove again after the next round.',
+  'deliver.deepLive':
+    'Migrated rows that nobody has changed: {rows}. Of these, without a matching source row: {unmatched}; rows corrected in the quarantine: {fixed}.',
   'deliver.unchecked': 'The MySQL target’s privileges, triggers and storage engines were not checked.',
   'deliver.privileges':
     'The target’s user lacks privileges. Run: GRANT {privileges} ON `{database}`.* TO the user.',
@@ -15,7 +46,7 @@ export const deliver = {
   'deliver.engine':
     'A delivery into {table} ({engine}) cannot be undone exactly. Convert it to an InnoDB table without row history.',
   'deliver.trigger':
-    'The effects of the trigger {name} cannot be undone exactly. Drop it for the load, and create it again afterwards.',
+    'The effects of the trigger {name} cannot be undone exactly. Wrap its body in IF @perennial_writes IS NULL THEN … END IF, or drop it for the load.',
   'deliver.triggerStays':
     'The trigger {name} stays active and is not rehearsed. The delivery stops if it changes a migrated value.',
   'deliver.repeated': '{no} has already delivered such rows into {table}. To replace them, reload that run.',

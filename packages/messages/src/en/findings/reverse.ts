@@ -1,6 +1,9 @@
 export const reverse = {
   'reverse.stalled':
     'Reverse replication of table {table} is stalled; its writes are kept and retried. Cause: {reason}',
+  'reverse.unfit':
+    '{table}.{column} in row {key} cannot be copied to the old system: it is a zero date, a time outside one day, or text with a NUL character.',
+  'reverse.unfit.remedy': 'Correct such values in the new system.',
   'reverse.uncaptured':
     'Writes to target table {table} are not captured for reverse replication: its capture trigger is missing or disabled.',
   'reverse.uncaptured.remedy':

@@ -131,6 +131,7 @@ export const runSummary = {
     '{count, plural, one {# column points} other {# columns point}} to files, such as attachments. The files are not migrated.',
   'load.stopped':
     'The new system must be stopped during the load. Nothing entered there is copied back to the old one.',
+  'load.fenced': 'The new system refuses all writes from the load until the cutover.',
   'load.staged': 'A copy of the data stays on the vendor’s service platform until the migration ends.',
   'load.stagedElsewhere':
     'A copy of the data stays on the staging server named in the details until the migration ends.',

@@ -3,6 +3,9 @@ import type { Translation } from '../../translate.ts';
 
 export const reverse = {
   'reverse.stalled': '表 {table} 的反向复制已停滞，其写入已保留并会自动重试。原因：{reason}',
+  'reverse.unfit':
+    '{table}.{column}（键为 {key}）无法回写旧系统：其值为零日期、超出一天范围的时间，或含有 NUL 字符。',
+  'reverse.unfit.remedy': '请在新系统中修正这类值。',
   'reverse.uncaptured': '目标表 {table} 的写入未被捕获，无法反向复制：其捕获触发器已丢失或被禁用。',
   'reverse.uncaptured.remedy': '请重新启用该触发器。回退时将比对该表并报告遗漏的行。',
   'reverse.files': '无法反向同步到文件。',

@@ -118,6 +118,7 @@ export const runSummary = {
     '停机期间{hold, select, builtIn {将尽可能暂停其他数据库账号和定时任务} own {只暂停方案中指定的写入方} other {其他程序仍可写入}}；阻碍升级或回退的会话{sessions, select, ended {将被断开} other {需人工断开}}。',
   'migration.paths': '有 {count} 个字段指向附件等文件，文件本身不会迁移。',
   'load.stopped': '载入期间须停用新系统；在新系统录入的数据不会回写旧系统。',
+  'load.fenced': '从开始载入到割接完成，新系统拒绝一切写入。',
   'load.staged': '数据副本暂存在服务商的服务平台上，迁移结束后清除。',
   'load.stagedElsewhere': '数据副本暂存在“完整内容与凭据”所列的暂存库中，迁移结束后清除。',
   'load.trials':

@@ -3,7 +3,7 @@ import { mariadbMissing, startMariadb } from '@perennial/connectors/testing/mari
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { wholeNumber } from '@perennial/testkit/env';
 import { pick, seeded } from '@perennial/testkit/random';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { aMariadb, aPostgres } from '../testing/target-world.ts';
 import { accountedRun } from './testing/accounted-run.ts';
 import { correctMapping, mistakes, newSystem, oldSystem, statedMistakes } from './testing/mistakes.ts';
@@ -14,24 +14,39 @@ afterAll(() => Promise.all([postgres.stop(), mariadb?.stop()]));
 
 const script = oldSystem((n) => Math.floor(random() * n));
 const sources = [await aPostgres(postgres, script), ...(mariadb ? [await aMariadb(mariadb, script)] : [])];
-const target = await aPostgres(postgres);
+const inMysql = newSystem
+  .replaceAll('lot text', 'lot varchar(9)')
+  .replace(
+    'customer int, debit numeric, credit numeric',
+    'id serial, customer int, debit numeric(14,2), credit numeric(14,2)',
+  );
+const targets = [
+  await aPostgres(postgres),
+  ...(mariadb ? [{ ...(await aMariadb(mariadb, inMysql)), stagingUrl: postgres.url }] : []),
+];
+const ends = sources.flatMap((from) => targets.map((to) => ({ from, to })));
 const books = await sources[0].sql(`SELECT count(*), count(funit), sum(fgrams)::numeric(14,3),
   (SELECT sum(famount) FROM t_invoice), (SELECT count(*) || ' ' || sum(fqty) FROM t_stock),
   (SELECT concat_ws(' ', sum(fprepaid), sum(fdebit), sum(fcredit)) FROM t_deposit) FROM t_item`);
 
-const load = async (from, mapping) => {
-  await target.sql(`drop schema if exists perennial, public cascade; create schema public; ${newSystem}`);
+const load = async ({ from, to: target }, mapping) => {
+  if (target.kind === 'postgres')
+    await target.sql(`drop schema if exists perennial, public cascade; create schema public; ${newSystem}`);
   const result = await accountedRun(from, target, mapping);
+  if (target.kind === 'mysql') {
+    onTestFinished(() => result.run.step('stopDelta', 'discardLoad', 'clearStaging'));
+    if (!result.stops.includes('probe failed')) expect(await result.run.step('deliver')).toEqual([]);
+  }
   const loaded = await target.sql(`SELECT count(*), count(unit), sum(grams),
-    (SELECT sum(owed) FROM receivable), (SELECT count(*) || ' ' || sum(qty) FROM stock),
+    (SELECT sum(owed) FROM receivable), (SELECT concat(count(*), ' ', sum(qty)) FROM stock),
     (SELECT concat_ws(' ', (SELECT sum(prepaid) FROM receivable), sum(debit), sum(credit)) FROM turnover) FROM item`);
   return { ...result, loaded };
 };
 
-test.each(sources)(
-  'the correct mapping from $kind passes, with nothing to waive or to explain',
-  async (from) => {
-    const { stops, leading, loaded, run } = await load(from, correctMapping);
+test.each(ends)(
+  'the correct mapping from $from.kind to $to.kind passes, with nothing to waive or to explain',
+  async (both) => {
+    const { stops, leading, loaded, run } = await load(both, correctMapping);
     expect({ stops, leading, loaded }).toEqual({ stops: [], leading: [], loaded: books });
     expect((await run.prove()).coverage.limits).toEqual([]);
   },
@@ -39,12 +54,12 @@ test.each(sources)(
 
 const casesOf = (byKind) =>
   Object.entries(byKind).flatMap(([kind, some]) =>
-    some.map(([right, wrong, names]) => ({ kind, right, wrong, names, from: pick(random, sources) })),
+    some.map(([right, wrong, names]) => ({ kind, right, wrong, names, ...pick(random, ends) })),
   );
 
-const loadWrong = async ({ right, wrong, from }) => {
+const loadWrong = async ({ right, wrong, from, to = targets[0] }) => {
   expect(correctMapping).toContain(right);
-  const result = await load(from, correctMapping.replace(right, wrong));
+  const result = await load({ from, to }, correctMapping.replace(right, wrong));
   // A plan that is refused outright would show nothing about the accounting.
   expect(result.stops).not.toContain('probe failed');
   return result;

@@ -1,15 +1,20 @@
 import type { Problem, ReadBack } from '@perennial/connectors/database/delivery/port';
+import type { StepResult } from '@perennial/definitions/migration/activities';
 import { evidenceOf, explained } from '@perennial/domain/migration/message';
 import { type CheckResult, checkId } from '@perennial/domain/migration/verdict/rules';
 import { asEvidence, toField } from '@perennial/messages/message';
+import { passed, stepResultOf } from '../step-result.ts';
 
-export const problemChecks = (problems: readonly Problem[]): CheckResult[] =>
+const problemChecks = (problems: readonly Problem[]): CheckResult[] =>
   problems.map(({ table, kind, text }, i) => ({
     level: 'L2',
     id: checkId('delivery', kind, `${i + 1}`, table),
     verdict: 'failed',
     ...asEvidence(text),
   }));
+
+export const resultOf = (problems: readonly Problem[]): StepResult =>
+  problems.length === 0 ? passed() : stepResultOf(problemChecks(problems));
 
 /** `expected` comes from staging, so that a target which has lost its ledger too does not pass. */
 export const deliveryChecks = (

@@ -41,7 +41,7 @@ const mapSource = async (
   return read;
 };
 
-/** Every delivered row must come from a source row, and the source must have as many rows as the load accounted for. */
+/** Every delivered row must come from a source row, and the source must have as many rows as the load accounted for. After a cutover, that holds only for the rows that nobody has written since. */
 export const compareSource = async (
   open: OpenRun,
   port: DeliveryPort,
@@ -71,25 +71,32 @@ export const compareSource = async (
     );
     for (const [i, { table }] of writes.entries()) await createBare(target, mappedOf(i), table);
     const rows = await mapSource(run, opened);
-    let unmatched = 0;
+    let [unmatched, untouched] = [0, 0];
     for (const [i, { table, columns }] of writes.entries()) {
       await copyDelivered(
         target,
         delivered,
         table,
-        parts.filter((part) => part.table === table.name && part.entry === name),
+        parts
+          .filter((part) => part.table === table.name && part.entry === name)
+          .map((part) => (plan.loadOnly ? part : { ...part, read: part.untouched })),
       );
       const content = `SELECT ${contentText(table, 't', columns)} FROM`;
       const [count] = await textRows(
         target,
-        `SELECT count(*) FROM (${content} ${delivered} t EXCEPT ALL ${content} ${mappedOf(i)} t) unmatched`,
+        `SELECT count(*), (SELECT count(*) FROM ${delivered}) FROM (${content} ${delivered} t EXCEPT ALL ${content} ${mappedOf(i)} t) unmatched`,
       );
       unmatched = Math.max(unmatched, Number(count?.[0]));
+      untouched += Number(count?.[1]);
     }
     // Corrections of quarantined rows were removed with the other staged values.
     const counts = { rows, read: Number(read), unmatched, fixed: fixed.get(name) ?? 0 };
-    const verdict = rows === counts.read && unmatched <= counts.fixed ? 'passed' : 'failed';
-    results.push({ level: 'L2', id: 'deep', table: name, verdict, ...evidenceOf('deliver.deep', counts) });
+    const verdict =
+      (rows === counts.read || !plan.loadOnly) && unmatched <= counts.fixed ? 'passed' : 'failed';
+    const evidence = plan.loadOnly
+      ? evidenceOf('deliver.deep', counts)
+      : evidenceOf('deliver.deepLive', { rows: untouched, unmatched, fixed: counts.fixed });
+    results.push({ level: 'L2', id: 'deep', table: name, verdict, ...evidence });
   }
   return results;
 };

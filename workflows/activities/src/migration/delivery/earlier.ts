@@ -1,4 +1,5 @@
 /** Keeps a run from delivering again what another one has delivered, and measures what it replaces. */
+
 import { mirrorState } from '@perennial/connectors/database/delivery/mirror-state';
 import type { DeliveredPart, DeliveryPort, Problem } from '@perennial/connectors/database/delivery/port';
 import {
@@ -14,6 +15,7 @@ import type { OpenTarget } from '../run-context.ts';
 import { writtenTables } from '../written-tables.ts';
 import { loadOf, numberOf, replacedLoads, withPort } from './mirror.ts';
 import { originOf, type StagedPart } from './parts.ts';
+import { refusedSmokeChecks } from './smoke.ts';
 
 const hasRows = async (part: DeliveredPart): Promise<boolean> => {
   for await (const rows of part.read()) if (rows.length > 0) return true;
@@ -43,14 +45,25 @@ export const conflictingParts = async (
   });
 };
 
-export const deliveryFacts = async (run: OpenTarget, port: DeliveryPort): Promise<DeliveryFacts> => ({
-  ...(await port.inspect(writtenTables(run.plan))),
-  repeated: await conflictingParts(run, port),
-});
+const isSource = async ({ plan: { source }, resolve }: OpenTarget, port: DeliveryPort): Promise<boolean> =>
+  source.kind === 'mysql' && port.isSameAs(await resolve(source.connection), source.schema);
 
-export const targetFacts = async (run: OpenTarget): Promise<Pick<PlanFacts, 'delivery'>> => ({
-  delivery: await withPort(run, (port) => deliveryFacts(run, port)),
-});
+export const deliveryFacts = async (run: OpenTarget, port: DeliveryPort): Promise<DeliveryFacts> => {
+  const cutsOver = !run.plan.loadOnly;
+  return {
+    ...(await port.inspect(writtenTables(run.plan), cutsOver)),
+    repeated: await conflictingParts(run, port),
+    ...(cutsOver && (await isSource(run, port)) && { isSource: true }),
+  };
+};
+
+export const targetFacts = async (
+  run: OpenTarget,
+): Promise<Pick<PlanFacts, 'delivery' | 'refusedQueries'>> => {
+  const delivery = await withPort(run, (port) => deliveryFacts(run, port));
+  const isTried = delivery.cutover && delivery.missing.length === 0;
+  return { delivery, ...(isTried && { refusedQueries: await refusedSmokeChecks(run) }) };
+};
 
 /** Finds the same data under another name or filter. A few equal rows from another table are chance, as with a customer who is also a supplier. */
 export const repeatedRows = async (

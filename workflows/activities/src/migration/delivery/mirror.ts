@@ -1,5 +1,6 @@
 /** Keeps a run's staging database in step with its MySQL target until the load begins. */
 
+import type { TargetPort } from '@perennial/connectors/database/delivery/cutover-port';
 import { buildMirror, emptyMirror } from '@perennial/connectors/database/delivery/mirror';
 import {
   copyIds,
@@ -8,7 +9,7 @@ import {
   updateMirror,
 } from '@perennial/connectors/database/delivery/mirror-state';
 import { withMysqlTarget } from '@perennial/connectors/database/delivery/mysql/open';
-import type { DeliveryPort, MirrorTable } from '@perennial/connectors/database/delivery/port';
+import type { MirrorTable } from '@perennial/connectors/database/delivery/port';
 import { runName } from '@perennial/connectors/database/ledger/run-name';
 import { hasMappingLedger } from '@perennial/connectors/database/mapping/ledger';
 import { openSession } from '@perennial/connectors/database/postgres/session';
@@ -25,7 +26,7 @@ type Mirrored = Pick<OpenTarget, 'plan' | 'run' | 'resolve' | 'target' | 'stagin
 
 export const withPort = <T>(
   { plan, resolve }: Mirrored,
-  work: (port: DeliveryPort) => Promise<T>,
+  work: (port: TargetPort) => Promise<T>,
   signal?: AbortSignal,
 ): Promise<T> => withMysqlTarget(plan.target, resolve, work, signal);
 
@@ -66,7 +67,7 @@ export const predecessors = async (open: Mirrored): Promise<string[]> => {
 };
 
 /** Those that the plan writes, looks up or names in a check, and the parents of the written ones. */
-const tablesFor = async (plan: Plan, port: DeliveryPort): Promise<MirrorTable[]> => {
+export const tablesFor = async (plan: Plan, port: TargetPort): Promise<MirrorTable[]> => {
   const { totals = [], invariants = [] } = plan.verify;
   const sql = [...totals, ...invariants].map(({ target }) => target).join('\n');
   const written = await port.describe(writtenTables(plan));
@@ -96,7 +97,13 @@ const rebuild = async (open: Mirrored): Promise<void> => {
   await withPort(open, async (port) => {
     const tables = await tablesFor(plan, port);
     const replaced = (await port.delivered()).filter(({ run }) => loads.includes(run));
-    await buildMirror(target, port, { tables, written: writtenTables(plan), replaced, sample });
+    await buildMirror(target, port, {
+      tables,
+      written: writtenTables(plan),
+      replaced,
+      sample,
+      isLive: !plan.loadOnly,
+    });
     await updateMirror(target, { tables, hasReplaced: replaced.length > 0 });
   });
 };

@@ -27,6 +27,7 @@ export const partsOf = async (
   signal: AbortSignal,
 ): Promise<StagedPart[]> => {
   const parts: StagedPart[] = [];
+  const isLive = run.plan.loadOnly ? undefined : true;
   for (const entry of run.plan.tables)
     for (const write of (await openTable(run, entry.name)).writes) {
       const table = tables.find(({ name }) => name === write.table);
@@ -39,7 +40,8 @@ export const partsOf = async (
         shared: write.shared,
         mapped,
         identity,
-        replaces: hasReplaced,
+        // A live mirror must have the target's own keys.
+        replaces: hasReplaced && !isLive,
       };
       const columns =
         write.table === entry.to
@@ -52,7 +54,9 @@ export const partsOf = async (
         origin: originOf(run.plan, entry),
         columns: deliveredColumns(staged),
         references: mappedReferences(run.plan, entry, table.name),
-        batches: (skip) => inBatches(readStaged(run.connect, staged, skip, signal)),
+        isLive,
+        batches: (skip, after) =>
+          inBatches(readStaged(run.connect, staged, isLive ? { after } : { skip }, signal)),
         staged,
         // A row that only refers to new rows may well equal an older one in its other columns.
         content: columns.some(({ value }) => 'idOf' in value)

@@ -1,51 +1,21 @@
 /** Adds a MySQL target's work to the steps, which otherwise see only its mirror. */
-import { readCounters } from '@perennial/connectors/database/cutover/sequences';
+
+import type { TargetPort } from '@perennial/connectors/database/delivery/cutover-port';
 import { mirrorState, updateMirror } from '@perennial/connectors/database/delivery/mirror-state';
-import type { DeliveryPort, Problem } from '@perennial/connectors/database/delivery/port';
-import { countStaged } from '@perennial/connectors/database/delivery/staged-rows';
 import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
 import { withRemedy } from '@perennial/domain/input/advice';
-import { deliveryFindings, repeatedFindings } from '@perennial/domain/migration/check/delivery';
-import { explained } from '@perennial/domain/migration/message';
+import { repeatedFindings } from '@perennial/domain/migration/check/delivery';
 import type { StepDeps } from '../deps.ts';
 import { failOnPermanentError } from '../fail-on-permanent-error.ts';
 import { loadName, type RunRef, stepOfTarget, withSource } from '../open-run.ts';
-import { recordChecks } from '../record-measured.ts';
-import type { OpenRun, OpenTarget } from '../run-context.ts';
+import type { OpenTarget } from '../run-context.ts';
 import { passed, stepResultOf, stopped, withFindingsOf } from '../step-result.ts';
-import { writtenTables } from '../written-tables.ts';
-import { deliveryChecks, problemChecks } from './checks.ts';
-import { conflictingParts, deliveryFacts, repeatedRows, replacedRows } from './earlier.ts';
-import { clearMirror, loadOf, predecessors, refreshMirror, replacedLoads, withPort } from './mirror.ts';
+import { deliveryChecks, resultOf } from './checks.ts';
+import { deliverRows, prepare, type Step, stagedCounts } from './deliver.ts';
+import { conflictingParts } from './earlier.ts';
+import { fenceTarget } from './live.ts';
+import { clearMirror, loadOf, predecessors, refreshMirror, withPort } from './mirror.ts';
 import { partsOf } from './parts.ts';
-
-type Step = { deps: StepDeps; of: RunRef; run: OpenRun; port: DeliveryPort; signal: AbortSignal };
-
-const resultOf = (problems: readonly Problem[]): StepResult =>
-  problems.length === 0 ? passed() : stepResultOf(problemChecks(problems));
-
-/** Checks the target again, since it may have changed, and records what this load replaces. */
-const prepare = async ({ deps, of, run, port, signal }: Step) => {
-  const state = await mirrorState(run.target);
-  const [parts, replaced] = [await partsOf(run, state, signal), replacedLoads(run, state)];
-  const errors = deliveryFindings(run.plan, { delivery: await deliveryFacts(run, port) })
-    .filter(({ level }) => level === 'error')
-    .map((finding): Problem => ({ table: '', kind: 'target', text: withRemedy(finding) }));
-  const earlier = (await port.delivered()).filter((part) => replaced.includes(part.run));
-  // Once they are removed, the first attempt's figures stay.
-  if (state.hasReplaced && earlier.length > 0)
-    await deps.reports.note(of.tenant, of.no, [
-      {
-        load: of.load ?? loadName,
-        part: 'replaced',
-        table: '',
-        at: Date.now(),
-        checks: [],
-        replaced: await replacedRows(run, parts, earlier),
-      },
-    ]);
-  return { parts, replaced, problems: errors.length > 0 ? errors : await repeatedRows(run, port, parts) };
-};
 
 const rehearse = async (step: Step): Promise<StepResult> => {
   const { run, port } = step;
@@ -66,47 +36,18 @@ const beginLoad = async (open: OpenTarget, signal: AbortSignal): Promise<StepRes
   await updateMirror(open.target, { replaces: await predecessors(open) });
   const [conflict] = repeatedFindings(await withPort(open, (port) => conflictingParts(open, port), signal));
   if (conflict) return stopped(withRemedy(conflict));
+  const refusal = open.plan.loadOnly
+    ? undefined
+    : await withPort(open, (port) => fenceTarget(open, port), signal);
+  if (refusal) return refusal;
   await refreshMirror(open, 'loading');
   return undefined;
-};
-
-const stagedCounts = async (
-  run: OpenRun,
-  parts: Awaited<ReturnType<typeof partsOf>>,
-): Promise<Record<string, number>> => {
-  const counts = new Map<string, number>();
-  for (const { table, staged } of parts)
-    counts.set(table, (counts.get(table) ?? 0) + (await countStaged(run.target, staged)));
-  return Object.fromEntries(counts);
 };
 
 /** The reconciliation is measured in staging, so it is true only while MySQL holds the same rows. */
 const stillDelivered = async ({ run, port, signal }: Step): Promise<StepResult> => {
   const parts = await partsOf(run, await mirrorState(run.target), signal);
   return stepResultOf(deliveryChecks(await stagedCounts(run, parts), await port.readBack(run.run)));
-};
-
-const deliverRows = async (step: Step): Promise<StepResult> => {
-  const { deps, of, run, port } = step;
-  const isWanted = async (): Promise<boolean> => (await mirrorState(run.target)).stage === 'loading';
-  const ended = resultOf([{ table: '', kind: 'ended', text: explained('deliver.ended', {}) }]);
-  // A lingering attempt must neither disconnect an undo nor write after it.
-  if (!(await isWanted())) return ended;
-  await updateMirror(run.target, { touched: true });
-  await port.lock(run.run);
-  if (!(await isWanted()) || (await port.successor(run.run))) return ended;
-  const { parts, replaced, problems } = await prepare(step);
-  if (problems.length === 0) problems.push(...(await port.replace(replaced, run.run)));
-  if (problems.length > 0) return resultOf(problems);
-  const written = await port.write(run.run, parts);
-  if (written.problems.length > 0) return resultOf(written.problems);
-  for (const { table, last } of await readCounters(run.target, run.schema, writtenTables(run.plan)))
-    await port.advance(table, BigInt(last) + 1n);
-  const delivered = await stagedCounts(run, parts);
-  await updateMirror(run.target, { delivered });
-  const checks = deliveryChecks(delivered, written.tables);
-  await recordChecks(deps, { ...of, load: loadName, part: 'delivery', checks });
-  return stepResultOf(checks);
 };
 
 /** The staged rows are left to `clearStaging`, and the ids to a run that replaces this one. */
@@ -116,7 +57,7 @@ const undo = async (open: OpenTarget, signal: AbortSignal): Promise<StepResult> 
   const { touched, tables } = await mirrorState(open.target);
   // Without a mirror, the staging database may have been lost after a delivery.
   if (!touched && tables.length > 0) return passed({ counts: { savedRows: 0 } });
-  const work = (port: DeliveryPort) => port.lock(loadOf(open)).then(() => port.undo(loadOf(open)));
+  const work = (port: TargetPort) => port.lock(loadOf(open)).then(() => port.undo(loadOf(open)));
   const { problems, savedRows } = await withPort(open, work, signal);
   return problems.length > 0 ? resultOf(problems) : passed({ counts: { savedRows } });
 };

@@ -136,9 +136,15 @@ export const draftedRun = async (
     connection: 'env:OLD',
     ...(from.kind === 'files' && ({ encoding: 'utf-8' } as const)),
   } as const;
-  const target = { kind: 'postgres', connection: 'env:NEW', schema } as const;
+  const isMysql = to.kind === 'mysql';
+  const target = {
+    kind: isMysql ? 'mysql' : 'postgres',
+    connection: 'env:NEW',
+    ...(!isMysql && { schema }),
+  } as const;
   const old = await jobs.introspect({ database: source }, job);
-  const isEmpty = (await to.sql(`SELECT FROM pg_tables WHERE schemaname = '${schema}'`)).length === 0;
+  const isEmpty =
+    !isMysql && (await to.sql(`SELECT FROM pg_tables WHERE schemaname = '${schema}'`)).length === 0;
   const created = isEmpty
     ? await jobs['draft-target'](
         { source: withSuggestedEncodings(source, old), target, ...selectionOf(old) },

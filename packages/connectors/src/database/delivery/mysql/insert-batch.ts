@@ -8,14 +8,23 @@ import { SourceError } from '../../source-error.ts';
 import type { Batch, Problem } from '../port.ts';
 import type { Table } from './describe.ts';
 import { insertSql } from './insert-sql.ts';
-import { covering, keyOf, type Layout, select, selectRows, withoutDigest } from './rows.ts';
+import {
+  covering,
+  exactly,
+  keyOf,
+  type Layout,
+  normalKey,
+  select,
+  selectRows,
+  withoutDigest,
+} from './rows.ts';
 import { hasCode, type Session } from './session.ts';
 import { literalOf, normalOf, nullField, selectSql } from './values.ts';
 
 export const maxProblems = 10;
 
-/** `layout.table` is `table` itself, or its temporary copy. */
-export type Into = { session: Session; table: Table; layout: Layout };
+/** `layout.table` is `table` itself, or its temporary copy. `isScattered`: a batch is no range of keys. */
+export type Into = { session: Session; table: Table; layout: Layout; isScattered?: boolean };
 
 export const layoutOf = ({ name, catalog, key }: Table, sent: readonly string[]): Layout => {
   const given = sent.map((wanted) => {
@@ -132,19 +141,17 @@ const inServerZone = async <T>({ query, offsetMinutes }: Session, work: () => Pr
 };
 
 /** The stored row for each sent one. A table without a key must hold only these rows, and returns them in order. */
-const storedRows = async ({ session, layout }: Into, sent: Batch): Promise<(string | undefined)[]> => {
+const storedRows = async (
+  { session, layout, isScattered }: Into,
+  sent: Batch,
+): Promise<(string | undefined)[]> => {
   if (layout.keys === 0) return (await Array.fromAsync(selectRows(session, layout, 'TRUE'))).flat();
-  const normals = layout.columns.slice(0, layout.keys).map(normalOf);
-  const normal = (key: string): string =>
-    key
-      .split('\t')
-      .map((field, i) => normals[i]?.(field) ?? field)
-      .join('\t');
+  const normal = normalKey(layout);
   const keys = sent.map((row) => keyOf(layout, row));
   const stored = new Array<string | undefined>(sent.length);
   let places: Map<string, number> | undefined;
   let next = 0;
-  for (const where of covering(layout, keys))
+  for (const where of (isScattered ? exactly : covering)(layout, keys))
     for await (const rows of selectRows(session, layout, where))
       for (const row of rows) {
         const key = keyOf(layout, row);

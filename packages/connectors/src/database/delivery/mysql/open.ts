@@ -1,17 +1,22 @@
 import type { Target } from '@perennial/domain/migration/plan/rules';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import { alterMysql } from '../../delta/source/when-unlocked.ts';
 import { catalogColumns } from '../../mysql/catalog.ts';
 import { ident } from '../../mysql/identifier.ts';
 import { endSession } from '../../mysql/session.ts';
 import { openNamed, type ResolveSecret } from '../../resolve-connection.ts';
-import type { DeliveredPart, DeliveryPort } from '../port.ts';
+import type { TargetPort } from '../cutover-port.ts';
+import type { DeliveredPart } from '../port.ts';
+import { cutoverPort, rowsBy } from './changes.ts';
 import { describe, describeForDraft, nextNumber, unlessDenied } from './describe.ts';
+import { layoutOf } from './insert-batch.ts';
 import { inspect } from './inspect.ts';
-import { type Delivery, deliveries, liveDeliveries } from './ledger.ts';
-import { presentRows, readBack } from './read-back.ts';
+import { countListed, type Delivery, deliveries, liveDeliveries } from './ledger.ts';
+import { presentRows, readBack, untouchedRows } from './read-back.ts';
 import { rehearse } from './rehearse.ts';
 import { select, withoutDigest } from './rows.ts';
-import { connect, lock, type Session } from './session.ts';
+import { connect, isSameDatabase, lock, type Session, takeOver } from './session.ts';
+import { smokeSession } from './smoke.ts';
 import { obstacles, remove, undo } from './undo.ts';
 import { selectSql } from './values.ts';
 import { tableNamed, write } from './write.ts';
@@ -35,8 +40,10 @@ const inSession = async <T>(
   }
 };
 
-const partOf = (session: Session, delivery: Delivery): DeliveredPart => ({
+const partOf = async (session: Session, delivery: Delivery): Promise<DeliveredPart> => ({
   ...delivery,
+  rows: await countListed(session, delivery),
+  untouched: () => untouchedRows(session, delivery),
   columns: delivery.columns.map(({ name }) => name),
   read: async function* () {
     for await (const { rows } of presentRows(session, delivery))
@@ -44,26 +51,39 @@ const partOf = (session: Session, delivery: Delivery): DeliveredPart => ({
   },
 });
 
-const portOf = (session: Session): DeliveryPort => ({
+const portOf = (session: Session): TargetPort => ({
   tableNames: async () => (await session.query('SHOW TABLES')).map(([name]) => name ?? ''),
   describe: (tables) => describe(session, tables),
-  inspect: (written) => inspect(session, written),
+  inspect: (written, cutsOver) => inspect(session, written, cutsOver),
+  isSameAs: (url, schema) => isSameDatabase(session, url, schema),
   count: (table) => unlessDenied(session.number(`SELECT COUNT(*) FROM ${ident(table)}`), 0),
   read: async function* (table, limit) {
-    const columns = await catalogColumns(session.client, session.database, table);
-    yield* select(session, columns.map(selectSql), `${ident(table)}${limit ? ` LIMIT ${limit}` : ''}`);
+    const { columns } = layoutOf(
+      { ...table, catalog: await catalogColumns(session.client, session.database, table.name) },
+      table.columns.map(({ name }) => name),
+    );
+    const fields = columns.slice(0, table.columns.length).map(selectSql);
+    yield* select(session, fields, `${ident(table.name)}${limit ? ` LIMIT ${limit}` : ''}`);
   },
-  delivered: async () => (await liveDeliveries(session)).map((delivery) => partOf(session, delivery)),
+  rowsBy: (table, by, keys) => rowsBy(session, table, by, keys),
+  delivered: async () =>
+    Array.fromAsync(await liveDeliveries(session), (delivery) => partOf(session, delivery)),
   successor: async (run) =>
     (await deliveries(session)).find((one) => one.run === run && one.removedBy !== run)?.removedBy ??
     undefined,
   rehearse: async (table, parts, replaced) =>
     rehearse(session, tableNamed(await describe(session, [table]), table), parts, replaced),
   lock: (run) => lock(session, run),
+  takeOver: (run) => takeOver(session, run),
+  cutover: (run) => cutoverPort(session, run),
+  smokeSession: (alias) => smokeSession(session, alias),
   write: (run, parts) => write(session, run, parts),
   advance: async (table, next) => {
     if (next > BigInt(await nextNumber(session, table)))
-      await session.query(`ALTER TABLE ${ident(table)} AUTO_INCREMENT = ${next}`);
+      await alterMysql(session.client, {
+        table,
+        sql: `ALTER TABLE ${ident(table)} AUTO_INCREMENT = ${next}`,
+      });
   },
   readBack: async (run) => readBack(session, await liveDeliveries(session, [run])),
   obstacles: (runs) => obstacles(session, runs),
@@ -74,7 +94,7 @@ const portOf = (session: Session): DeliveryPort => ({
 export const withMysqlTarget = <T>(
   target: Place,
   resolve: ResolveSecret,
-  work: (port: DeliveryPort) => Promise<T>,
+  work: (port: TargetPort) => Promise<T>,
   signal?: AbortSignal,
 ): Promise<T> => inSession(target, resolve, (session) => work(portOf(session)), signal);
 

@@ -1,8 +1,10 @@
 /** Finds delivered rows again, by the ledger's list. */
+
 import { loadHash } from '../../checksum/bucket-sums.ts';
 import type { Batch, ReadBack } from '../port.ts';
-import { type Delivery, type Listed, listedRows } from './ledger.ts';
-import { covering, keyOf, selectRows } from './rows.ts';
+import type { Listed } from './changed-rows.ts';
+import { type Delivery, listedRows } from './ledger.ts';
+import { covering, exactly, keyOf, normalKey, selectRows } from './rows.ts';
 import type { Session } from './session.ts';
 
 /** `found`: how often each key is in the table, which may be more often than it was delivered. */
@@ -16,7 +18,8 @@ export async function* presentRows(
 ): AsyncGenerator<Present> {
   for await (const listed of listedRows(session, delivery)) {
     const present: Present = { listed, rows: [], found: new Map() };
-    for (const where of covering(delivery, [...listed.keys()]))
+    const isScattered = listed.values().next().value?.changedBy !== undefined;
+    for (const where of (isScattered ? exactly : covering)(delivery, [...listed.keys()]))
       for await (const rows of selectRows(session, delivery, `${where} ${filter}`))
         for (const row of rows) {
           const key = keyOf(delivery, row);
@@ -43,11 +46,20 @@ export const countDelivered = async (
 
 const maxKeys = 3;
 
-/** One result for each table. `verified` deliveries are only counted. `locking` needs a transaction. */
+type Options = {
+  /** These deliveries are only counted. */
+  verified?: readonly Delivery[];
+  /** Needs a transaction. */
+  locking?: boolean;
+  /** By table, the keys that users are known to have written. */
+  logged?: ReadonlyMap<string, readonly string[]>;
+};
+
+/** One result for each table. */
 export const readBack = async (
   session: Session,
   deliveries: readonly Delivery[],
-  { verified = [], locking = false }: { verified?: readonly Delivery[]; locking?: boolean } = {},
+  { verified = [], locking = false, logged }: Options = {},
 ): Promise<ReadBack[]> => {
   const { h64 } = await loadHash();
   const results = new Map<string, ReadBack>();
@@ -55,9 +67,14 @@ export const readBack = async (
     const { table } = delivery;
     const result = results.get(table) ?? { table, rows: 0, changed: 0, missing: 0, keys: [] };
     results.set(table, result);
-    result.rows += delivery.rows;
-    if (verified.includes(delivery)) continue;
+    if (verified.includes(delivery)) {
+      result.rows += delivery.rows;
+      continue;
+    }
+    const normal = normalKey(delivery);
+    const isLogged = new Set(logged?.get(table)?.map(normal));
     const note = (kind: 'changed' | 'missing', key: string, count: number): void => {
+      if (isLogged.has(normal(key))) return;
       result[kind] += count;
       if (delivery.keys > 0 && result.keys.length < maxKeys) result.keys.push(key.replaceAll('\t', '/'));
     };
@@ -71,6 +88,7 @@ export const readBack = async (
         if (listed.get(key)?.hash !== h64(row)) note('changed', key, 1);
       }
       for (const [key, { copies }] of listed) {
+        result.rows += copies;
         const missing = copies - (found.get(key) ?? 0);
         if (missing > 0) note('missing', key, missing);
       }
@@ -78,3 +96,13 @@ export const readBack = async (
   }
   return [...results.values()];
 };
+
+/** The rows that are as the migration wrote them. */
+export async function* untouchedRows(session: Session, delivery: Delivery): AsyncGenerator<Batch> {
+  const { h64 } = await loadHash();
+  for await (const { listed, rows } of presentRows(session, delivery))
+    yield rows.filter((row) => {
+      const entry = listed.get(keyOf(delivery, row));
+      return entry?.changedBy !== 'user' && entry?.hash === h64(row);
+    });
+}

@@ -8,7 +8,7 @@ import { streamRows } from '../../mysql/stream-rows.ts';
 import { encodeLine } from '../../postgres/copy-text/encode.ts';
 import type { Batch } from '../port.ts';
 import type { Session } from './session.ts';
-import { literalOf, quoted, selectSql } from './values.ts';
+import { literalOf, normalOf, quoted, selectSql } from './values.ts';
 
 /** All columns of a table. The first `keys` are its key, and the first `sent` come from staging. */
 export type Layout = { table: string; columns: CatalogColumn[]; keys: number; sent: number };
@@ -48,6 +48,17 @@ export const keyOf = ({ keys }: Layout, row: string): string => {
   let end = row.indexOf('\t');
   for (let i = 1; i < keys; i++) end = row.indexOf('\t', end + 1);
   return end === -1 ? row : row.slice(0, end);
+};
+
+/** Gives a key the same text whichever server has printed it. */
+export const normalKey = ({ columns, keys }: Layout): ((key: string) => string) => {
+  const normals = columns.slice(0, keys).map(normalOf);
+  if (normals.every((normal) => normal === undefined)) return (key) => key;
+  return (key) =>
+    key
+      .split('\t')
+      .map((field, i) => normals[i]?.(field) ?? field)
+      .join('\t');
 };
 
 const slices = <T>(all: readonly T[], size: number): T[][] =>

@@ -1,7 +1,8 @@
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { msg } from '@perennial/messages/message';
+import { ourMark } from '../../cutover/freeze-mysql.ts';
 import { ident, literal } from '../../mysql/identifier.ts';
-import { type MysqlSession, openSession, textRows } from '../../mysql/session.ts';
+import { endSession, type MysqlSession, openSession, textRows } from '../../mysql/session.ts';
 import { setupFault } from '../../source-error.ts';
 
 export type Session = {
@@ -20,6 +21,7 @@ export type Session = {
  */
 const settings = [
   'SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ WRITE',
+  ourMark,
   `SET sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION',
      character_set_results = utf8mb4, foreign_key_checks = 0, unique_checks = 1, autocommit = 1, sql_safe_updates = 0,
      sql_quote_show_create = 1, lock_wait_timeout = 60, time_zone = @@global.time_zone`,
@@ -58,7 +60,7 @@ const lockName = (...names: string[]): string =>
   literal(`perennial ${createHash('sha256').update(JSON.stringify(names)).digest('hex').slice(0, 40)}`);
 
 /** A killed worker's connection may outlive it by hours, with its transaction open. Any user may end its own connections. */
-export const lock = async ({ database, query, number }: Session, run: string): Promise<void> => {
+export const takeOver = async ({ database, query, number }: Session, run: string): Promise<void> => {
   const own = lockName(database, run);
   do {
     const holder = await number(`SELECT NULLIF(IS_USED_LOCK(${own}), CONNECTION_ID())`);
@@ -67,5 +69,22 @@ export const lock = async ({ database, query, number }: Session, run: string): P
         if (!hasCode(error, 'ER_NO_SUCH_THREAD')) throw error;
       });
   } while ((await number(`SELECT GET_LOCK(${own}, 2)`)) !== 1);
-  for (;;) if ((await number(`SELECT GET_LOCK(${lockName(database)}, 2)`)) === 1) return;
+};
+
+export const lock = async (session: Session, run: string): Promise<void> => {
+  await takeOver(session, run);
+  for (;;) if ((await session.number(`SELECT GET_LOCK(${lockName(session.database)}, 2)`)) === 1) return;
+};
+
+/** Two URLs may name one server in many ways, but its sessions share their locks. */
+export const isSameDatabase = async (
+  session: Session,
+  url: string,
+  schema: string | undefined,
+): Promise<boolean> => {
+  const name = lockName(randomUUID());
+  await session.query(`DO GET_LOCK(${name}, 0)`);
+  const { client, address } = await openSession(url);
+  const [row] = await textRows(client, `SELECT IS_USED_LOCK(${name})`).finally(() => endSession(client));
+  return Boolean(row?.[0]) && (schema ?? address.database) === session.database;
 };

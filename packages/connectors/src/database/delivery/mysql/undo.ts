@@ -9,7 +9,7 @@ import type { DeliveryPort, Problem } from '../port.ts';
 import { nextNumber } from './describe.ts';
 import { insertSql } from './insert-sql.ts';
 import { inspect } from './inspect.ts';
-import { type Delivery, deliveries, liveDeliveries } from './ledger.ts';
+import { countListed, type Delivery, deliveries, liveDeliveries } from './ledger.ts';
 import { type Present, presentRows, readBack } from './read-back.ts';
 import { referrers } from './references.ts';
 import { exactly, type Layout, withoutDigest } from './rows.ts';
@@ -134,5 +134,7 @@ export const undo = async (session: Session, run: string): ReturnType<DeliveryPo
   for (const { table, counter } of own)
     if (counter && counter !== (await nextNumber(session, table)))
       await session.query(`ALTER TABLE ${ident(table)} AUTO_INCREMENT = ${BigInt(counter)}`);
-  return { problems, savedRows: own.reduce((sum, { rows }) => sum + rows, 0) };
+  let savedRows = 0;
+  for (const delivery of own) savedRows += await countListed(session, delivery);
+  return { problems, savedRows };
 };

@@ -6,8 +6,8 @@ import { mirrorType } from './mirror-column.ts';
 
 export const nullField = '\\N';
 
-export const selectSql = (column: CatalogColumn): string => {
-  const name = ident(column.name);
+/** `name`: the SQL that refers to the column. */
+export const valueSql = (column: CatalogColumn, name: string): string => {
   const { kind } = mirrorType(column);
   if (kind === 'bytes') return `LOWER(HEX(${name}))`;
   // A FLOAT prints only six digits.
@@ -16,6 +16,8 @@ export const selectSql = (column: CatalogColumn): string => {
     ? `${name} + 0`
     : name;
 };
+
+export const selectSql = (column: CatalogColumn): string => valueSql(column, ident(column.name));
 
 const special = /['\\]/;
 const plainNumber = /^-?\d[\d.]*(e[-+]?\d+)?$/;

@@ -4,7 +4,14 @@ import type { DeliveryPort, Part } from '../port.ts';
 import { nextNumber, readTables, type Table } from './describe.ts';
 import { insertAll } from './insert-all.ts';
 import { layoutOf } from './insert-batch.ts';
-import { beginDelivery, createLedger, type Delivery, liveDeliveries, recordBatch } from './ledger.ts';
+import {
+  beginDelivery,
+  createLedger,
+  type Delivery,
+  lastKey,
+  liveDeliveries,
+  recordBatch,
+} from './ledger.ts';
 import { isCounter } from './mirror-column.ts';
 import { readBack } from './read-back.ts';
 import { countDangling, orphans, referenceFinder } from './references.ts';
@@ -19,28 +26,29 @@ export const tableNamed = (tables: readonly Table[], name: string): Table => {
 /** Records all tables as they are before the first row is written. */
 const begin = async (session: Session, run: string, parts: readonly Part[], tables: readonly Table[]) => {
   await createLedger(session);
+  const isOf = (part: Part) => (one: Delivery) => one.table === part.table && one.entry === part.entry;
   const begun = await liveDeliveries(session, [run]);
   const referencesTo = referenceFinder(
     tables,
     parts.flatMap(({ references }) => references),
   );
-  const work: { part: Part; table: Table; delivery: Delivery }[] = [];
-  for (const part of parts) {
-    const { entry, origin, references } = part;
+  for (const part of parts.filter((one) => !begun.some(isOf(one)))) {
+    const { entry, origin, references, isLive } = part;
     const table = tableNamed(tables, part.table);
-    const delivery =
-      begun.find((one) => one.table === table.name && one.entry === entry) ??
-      (await beginDelivery(session, run, {
-        ...layoutOf(table, part.columns),
-        entry,
-        origin,
-        references,
-        ...(table.catalog.some(isCounter) && { counter: await nextNumber(session, table.name) }),
-        dangling: await countDangling(session, table, referencesTo(table)),
-      }));
-    work.push({ part, table, delivery });
+    await beginDelivery(session, run, {
+      ...layoutOf(table, part.columns),
+      entry,
+      origin,
+      references,
+      isLive,
+      ...(table.catalog.some(isCounter) && { counter: await nextNumber(session, table.name) }),
+      dangling: await countDangling(session, table, referencesTo(table)),
+    });
   }
-  return work;
+  const all = await liveDeliveries(session, [run]);
+  return parts.flatMap((part) =>
+    all.filter(isOf(part)).map((delivery) => ({ part, table: tableNamed(tables, part.table), delivery })),
+  );
 };
 
 export const write = async (
@@ -56,7 +64,7 @@ export const write = async (
   for (const { part, table, delivery } of work)
     for await (const { stored, problems } of insertAll(
       { session, table, layout: delivery },
-      part.batches(delivery.rows),
+      part.batches(delivery.rows, await lastKey(session, delivery)),
     )) {
       if (problems.length > 0) {
         await session.query('ROLLBACK');
@@ -67,7 +75,12 @@ export const write = async (
       delivery.rows += stored.length;
     }
   return {
-    problems: await orphans(session, tables, deliveries),
+    // While the source is in use, a parent may only be late. The cutover checks its keys itself.
+    problems: await orphans(
+      session,
+      tables,
+      deliveries.filter(({ isLive }) => !isLive),
+    ),
     tables: await readBack(session, deliveries, { verified }),
   };
 };

@@ -34,12 +34,15 @@ const idleSearchMs = 30_000;
 
 /**
  * DDL that waits for a lock can close a cycle with the application's transactions, and the server then aborts one of those.
- * So it first tries without waiting, which only MariaDB can: MySQL raises a timeout of 0 to 1 s.
+ * So it first tries without waiting, which only MariaDB can: MySQL waits at least 1 s.
  * @throws CannotFollow as `alterPostgres` does.
  */
 export const alterMysql = async (client: MysqlSession, { table, sql }: TableDdl): Promise<void> => {
   const attempt = async (waitSeconds: number): Promise<boolean> => {
-    await textRows(client, `SET SESSION lock_wait_timeout = ${waitSeconds}`);
+    await textRows(
+      client,
+      `SET @perennial_wait = @@lock_wait_timeout, lock_wait_timeout = IF(VERSION() LIKE '%MariaDB%', ${waitSeconds}, 1)`,
+    );
     try {
       await textRows(client, sql);
       return true;
@@ -47,7 +50,7 @@ export const alterMysql = async (client: MysqlSession, { table, sql }: TableDdl)
       if (!isMysqlLockTimeout(error)) throw error;
       return false;
     } finally {
-      await textRows(client, 'SET SESSION lock_wait_timeout = DEFAULT');
+      await textRows(client, 'SET lock_wait_timeout = @perennial_wait');
     }
   };
   for (const until = Date.now() + idleSearchMs; Date.now() < until;) {

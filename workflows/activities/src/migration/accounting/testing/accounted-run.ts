@@ -1,4 +1,4 @@
-/** Loads a mapping as its unedited draft, and returns what its signers would read. */
+/** Loads a mapping as its unedited draft, and returns what its signers would read. A run into MySQL has a cutover. */
 import { loadSummary } from '@perennial/compose/summary/migration';
 import { policies } from '@perennial/domain/approval/policies';
 import { draftFromMapping } from '@perennial/domain/migration/draft/from-mapping';
@@ -22,7 +22,7 @@ export const accountedRun = async (
   const draft = draftFromMapping(
     await jobs.introspect({ database: source }, job),
     await jobs.introspect({ database: target, asTarget: true }, job),
-    { source, target, loadOnly: true },
+    { source, target, loadOnly: to.kind !== 'mysql' },
     { text: typeof mapping === 'string' ? mapping : JSON.stringify(mapping) },
   );
   if ('faults' in draft) throw new Error(JSON.stringify(draft.faults));
@@ -47,6 +47,6 @@ export const accountedRun = async (
     run,
     stops,
     reconciliation,
-    leading: changes.filter((line) => !line.startsWith('The migration ends')),
+    leading: changes.filter((line) => !/^The migration ends|^You keep working/.test(line)),
   };
 };

@@ -14,7 +14,12 @@ import { asActivity } from '../../testing/as-activity.ts';
 export type Ends = { no: string; kind: Source['kind']; source: string; target: string; staging: string };
 
 /** Its methods return the evidence of whatever did not pass. */
-export const deliveryRun = async (ends: Ends, mapping?: string, changes: Partial<Plan> = {}) => {
+export const deliveryRun = async (
+  ends: Ends,
+  mapping?: string,
+  changes: Partial<Plan> = {},
+  loadOnly = true,
+) => {
   const measured: Measured[] = [];
   const urls: Record<string, string> = { 'env:OLD': ends.source, 'built-in': ends.staging };
   const deps: StepDeps = {
@@ -36,7 +41,9 @@ export const deliveryRun = async (ends: Ends, mapping?: string, changes: Partial
   } as const;
   const from = await jobs.introspect({ database: sides.source }, job);
   const to = await jobs.introspect({ database: sides.target, asTarget: true }, job);
-  const drafted = mapping ? draftFromMapping(from, to, sides, { text: mapping }) : draftPlan(from, to, sides);
+  const drafted = mapping
+    ? draftFromMapping(from, to, { ...sides, loadOnly }, { text: mapping })
+    : draftPlan(from, to, { ...sides, loadOnly });
   const parsed = 'text' in drafted ? parsePlan(drafted.text) : drafted;
   if (!('plan' in parsed)) throw new Error(JSON.stringify(parsed));
   const plan: Plan = { ...parsed.plan, ...changes };
@@ -63,6 +70,19 @@ export const deliveryRun = async (ends: Ends, mapping?: string, changes: Partial
   return {
     plan,
     measured,
+    /** Each step runs twice, as after a worker was killed before it could report. */
+    steps: (names: string, more = {}) =>
+      take(
+        names
+          .split(' ')
+          .flatMap((name): Step[] =>
+            Array(2).fill((of: typeof ref) => Reflect.get(steps, name)({ ...of, ...more })),
+          ),
+      ),
+    stalled: async () =>
+      (await asActivity(() => steps.applyReverse(ref))).stalled?.map(({ evidence }) => evidence),
+    copy: () => take([steps.startDelta, ...copies]),
+    laterWrites: async () => (await jobs['list-later-writes']({ ...ref, query: { limit: 50 } }, job)).writes,
     validate: async (level = 'error') => {
       const { source, target, facts } = await jobs['inspect-plan']({ plan }, job);
       return checkPlan(plan, source, target, facts).flatMap((one) =>
@@ -79,9 +99,9 @@ export const deliveryRun = async (ends: Ends, mapping?: string, changes: Partial
     checkTarget: () => take([steps.checkTarget]),
     clear: () => take([steps.clearStaging]),
     abort: () => take([steps.discardLoad, steps.clearStaging]),
-    prove: async () =>
-      (await jobs.prove({ ...ref, deep: true }, job)).results.flatMap((one) =>
-        one.verdict === 'passed' ? [] : one.evidence,
+    prove: async (inService?: { ended: boolean }) =>
+      (await jobs.prove({ ...ref, deep: true, ...(inService && { inService }) }, job)).results.flatMap(
+        (one) => (one.verdict === 'passed' ? [] : one.evidence),
       ),
   };
 };

@@ -1,0 +1,482 @@
+/** A cutover into MySQL, step by step, with the documented privileges. The oracle is plain SQL on both databases. */
+import { endSession, openSession, textRows } from '@perennial/connectors/database/mysql/session';
+import * as pg from '@perennial/connectors/database/postgres/session';
+import { stagingArea } from '@perennial/connectors/database/staging/area';
+import { dropDatabase } from '@perennial/connectors/database/staging/databases';
+import type { TestMariadb } from '@perennial/connectors/testing/mariadb';
+import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
+import type { Plan } from '@perennial/domain/migration/plan/rules';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { aMariadb, aPostgres, type Database } from '../../testing/target-world.ts';
+import { deliveryRun } from './delivery-run.ts';
+
+const ofSource = 'SELECT, INSERT, UPDATE, DELETE, CREATE, DROP, TRIGGER';
+const ofTarget = `${ofSource}, ALTER, CREATE TEMPORARY TABLES`;
+
+const checks = 'applyDelta verifyInvariants deliver compareAll checkLoad';
+const beforeFlip = 'freeze barrier lastDelta verifyTouched verifyInvariants setSequences startReverse';
+const beforeUnflip = 'applyReverse checkReverse freezeTarget applyReverse verifyReverse';
+const backOut = 'unflip returnWrites stopReverse unfreeze';
+const refused = /not in service|takes no writes/;
+
+const items =
+  'CREATE TABLE item (id int AUTO_INCREMENT PRIMARY KEY, code varchar(9) NOT NULL UNIQUE, name varchar(20))';
+const someItems = "INSERT INTO item VALUES (1, 'a', 'one'), (2, 'b', 'two'), (3, 'c', 'three')";
+const lines = (
+  action: string,
+) => `CREATE TABLE line (id int PRIMARY KEY, item int, FOREIGN KEY (item) REFERENCES item (id) ${action});
+  CREATE TABLE lot (id int PRIMARY KEY, line int, FOREIGN KEY (line) REFERENCES line (id) ${action})`;
+const someLines =
+  'INSERT INTO line VALUES (1, 1), (2, 1), (3, 2), (4, 3); INSERT INTO lot VALUES (1, 1), (2, 2), (3, 3), (4, 4)';
+
+const saying = (...texts: string[]) => texts.map((text) => expect.stringContaining(text));
+
+export const cutoverSuite = (start: () => Promise<TestMariadb>): void => {
+  let postgres: TestPostgres;
+  let server: TestMariadb;
+  let count = 0;
+  beforeAll(async () => {
+    [postgres, server] = await Promise.all([startPostgres(), start()]);
+  }, 600_000);
+  afterAll(() => Promise.all([postgres?.stop(), server?.stop()]));
+
+  /** `url` has only these privileges, and `sql` runs as the ERP. */
+  const database = async (script: string, privileges: string): Promise<Database & { erpUrl: string }> => {
+    const made = await aMariadb(server, script);
+    const { host, pathname } = new URL(made.url);
+    const name = pathname.slice(1);
+    for (const user of [`${name}@'%'`, `${name}@localhost`])
+      await made.sql(`CREATE USER ${user} IDENTIFIED BY 'p4ss'; GRANT ${privileges} ON ${name}.* TO ${user}`);
+    return { ...made, url: `mysql://${name}:p4ss@${host}/${name}`, erpUrl: made.url };
+  };
+
+  const between = async (
+    from: string | Database,
+    to: string,
+    changes: Partial<Plan> = {},
+    privileges = ofTarget,
+  ) => {
+    const old = typeof from === 'string' ? await database(from, ofSource) : from;
+    const fresh = await database(to, privileges);
+    const another = async (more = changes) => {
+      const no = `M-${++count}`;
+      const ends = { no, kind: old.kind, source: old.url, target: fresh.url, staging: postgres.url };
+      return { no, ...(await deliveryRun(ends, undefined, more, false)) };
+    };
+    const run = await another();
+    const pass = async (names: string, more = {}) => expect(await run.steps(names, more)).toEqual([]);
+    const load = async () => {
+      expect([...(await run.probe()), ...(await run.rehearse()), ...(await run.copy())]).toEqual([]);
+      await pass(checks);
+    };
+    const cutOver = (fence = 1) => pass(`${beforeFlip} flip smoke`, { fence, frozen: true });
+    return {
+      old,
+      fresh,
+      run,
+      another,
+      pass,
+      load,
+      cutOver,
+      goLive: () =>
+        load()
+          .then(() => cutOver())
+          .then(() => pass('stopDelta')),
+      rollBack: () => pass(`${beforeUnflip} unflip unfreeze stopReverse clearStaging`, { rollbackFence: 1 }),
+      expectEqual: async (...tables: string[]) => {
+        for (const table of tables) {
+          const sql = `SELECT * FROM ${table} ORDER BY 1`;
+          expect(await fresh.sql(sql), table).toEqual(await old.sql(sql));
+        }
+      },
+      side: () => fresh.sql('SELECT side FROM perennial_alias'),
+    };
+  };
+
+  const leftIn = async ({ sql }: Database) => [
+    ...(await sql(
+      "SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME LIKE 'perennial%' ORDER BY BINARY TABLE_NAME",
+    )),
+    ...(await sql(
+      "SELECT DISTINCT LEFT(TRIGGER_NAME, 16) FROM information_schema.TRIGGERS WHERE TRIGGER_SCHEMA = DATABASE() AND TRIGGER_NAME LIKE 'perennial%'",
+    )),
+  ];
+  const ledger = ['alias', 'changed_rows', 'delivered_rows', 'delivery', 'removed_rows'].map(
+    (name) => `perennial_${name}`,
+  );
+
+  const sessionOf = async (url: string) => {
+    const { client } = await openSession(url);
+    onTestFinished(() => endSession(client));
+    await textRows(client, 'SET SESSION TRANSACTION READ WRITE');
+    return (sql: string) => textRows(client, sql);
+  };
+
+  const stagingOf = (no: string) =>
+    stagingArea({ connection: 'built-in' }, async () => postgres.url, { tenant: 'test', no }).url();
+  const loseStaging = async (no: string) => {
+    const admin = await pg.openSession({ connectionString: postgres.url, name: 'test' });
+    await dropDatabase(admin, new URL(await stagingOf(no)).username).finally(() => admin.end());
+  };
+
+  test('follows the source, switches, follows the users, and rolls back', async () => {
+    const t = await between(
+      `${items}; ${someItems}; ${lines('')}; ${someLines}`,
+      `${items}; ${lines('')}; CREATE TABLE setting (name text) ENGINE=MyISAM`,
+    );
+    expect(await t.run.validate()).toEqual([]);
+    await t.load();
+    for (const sql of [
+      "INSERT INTO item (code) VALUES ('x')",
+      'DELETE FROM lot',
+      "INSERT INTO setting VALUES ('x')",
+    ])
+      await expect(t.fresh.sql(sql)).rejects.toThrow(refused);
+    // Two rows exchange a unique value, a key changes only its case, and the highest number is deleted.
+    await t.old.sql(`UPDATE item SET code = 'x' WHERE id = 1; UPDATE item SET code = 'a' WHERE id = 2; UPDATE item SET code = 'B' WHERE id = 1;
+      DELETE FROM lot WHERE id = 4; INSERT INTO item (code, name) VALUES ('d', 'tab\\t''\\\\'), ('e', NULL); DELETE FROM item WHERE code = 'e'`);
+    await t.pass('applyDelta');
+    await t.expectEqual('item', 'line', 'lot');
+    expect(await t.run.prove()).toEqual([]);
+    await t.old.sql("UPDATE item SET name = 'last' WHERE id = 3");
+    await t.cutOver();
+    await t.pass('stopDelta');
+    await t.expectEqual('item', 'line', 'lot');
+    expect(await t.side()).toEqual(['target']);
+    await expect(t.old.sql('DELETE FROM lot')).rejects.toThrow(refused);
+
+    expect(await t.fresh.sql("INSERT INTO item (code) VALUES ('f'); SELECT LAST_INSERT_ID()")).toEqual(['6']);
+    await t.fresh.sql(
+      "UPDATE item SET name = '新' WHERE id = 1; DELETE FROM lot WHERE id = 1; INSERT INTO setting VALUES ('x')",
+    );
+    expect(await t.run.prove({ ended: false })).toEqual([]);
+    await t.pass('applyReverse');
+    await t.expectEqual('item', 'lot');
+    expect(await t.run.prove({ ended: false })).toEqual([]);
+    await t.fresh.sql(
+      "INSERT INTO item (code) VALUES ('g'), ('h'); INSERT INTO line VALUES (5, 7); DELETE FROM item WHERE code = 'h'",
+    );
+    await t.rollBack();
+    await t.expectEqual('item', 'line', 'lot');
+    expect(await t.side()).toEqual(['source']);
+    expect(await t.run.prove({ ended: true })).toEqual([]);
+    await expect(t.fresh.sql('DELETE FROM lot')).rejects.toThrow(refused);
+    expect([await leftIn(t.old), await leftIn(t.fresh)]).toEqual([[], [...ledger, 'perennial_frozen']]);
+    const [next] = await t.old.sql("INSERT INTO item (code) VALUES ('i'); SELECT LAST_INSERT_ID()");
+    expect(Number(next)).toBeGreaterThan(8);
+
+    const second = await t.another({ replaces: t.run.no });
+    expect([
+      ...(await second.validate()),
+      ...(await second.probe()),
+      ...(await second.copy()),
+      ...(await second.steps(checks)),
+    ]).toEqual([]);
+    await t.expectEqual('item', 'line', 'lot');
+  });
+
+  test('a closed run leaves only its ledger, and its proof tells users’ writes from others', async () => {
+    const old = await aPostgres(
+      postgres,
+      `CREATE TABLE item (id serial PRIMARY KEY, code varchar(9) NOT NULL, name varchar(20)); ${someItems}; CREATE TABLE note (id int PRIMARY KEY); INSERT INTO note VALUES (1)`,
+    );
+    const t = await between(old, `${items}; CREATE TABLE note (id int PRIMARY KEY)`);
+    await t.goLive();
+    await t.fresh.sql(
+      "UPDATE item SET name = 'user' WHERE id = 1; SET @perennial_writes = 1; DELETE FROM note",
+    );
+    expect(await t.run.prove({ ended: false })).toEqual(saying('note in MySQL differs'));
+    await t.pass('closeReverse stopReverse clearStaging');
+    await t.expectEqual('item');
+    expect(await leftIn(t.fresh)).toEqual(ledger);
+    await t.fresh.sql("UPDATE item SET name = 'later' WHERE id = 2");
+    expect(await t.run.prove({ ended: true })).toEqual(
+      saying('Rows of note that had changed without a captured write'),
+    );
+    await old.sql("DROP FUNCTION perennial_frozen() CASCADE; UPDATE item SET name = 'wrong' WHERE id = 3");
+    expect(await t.run.prove({ ended: true })).toContainEqual(
+      expect.stringContaining('without a matching source row: 1'),
+    );
+    expect(await (await t.another()).validate()).toContainEqual(
+      expect.stringContaining('has put this database in service'),
+    );
+  });
+
+  test.each(['ON DELETE CASCADE ON UPDATE CASCADE', 'ON DELETE SET NULL ON UPDATE SET NULL'])(
+    'a round brings back what %s did',
+    async (action) => {
+      const t = await between(
+        `${items}; ${someItems}; ${lines('')}; ${someLines}`,
+        `${items}; ${lines(action)}`,
+      );
+      await t.goLive();
+      for (const sql of [
+        'DELETE FROM item WHERE id = 1',
+        "REPLACE INTO item VALUES (2, 'b', 'again')",
+        'UPDATE line SET id = 9 WHERE id = 4',
+      ]) {
+        await t.fresh.sql(sql);
+        await t.pass('applyReverse');
+        await t.expectEqual('item', 'line', 'lot');
+      }
+      expect(await t.run.prove({ ended: false })).toEqual([]);
+    },
+  );
+
+  test('a rollback brings back what no trigger has seen', async () => {
+    const t = await between(`${items}; ${someItems}; ${lines('')}; ${someLines}`, `${items}; ${lines('')}`);
+    await t.goLive();
+    const [trigger] = await t.fresh.sql(
+      "SELECT TRIGGER_NAME FROM information_schema.TRIGGERS WHERE TRIGGER_SCHEMA = DATABASE() AND EVENT_OBJECT_TABLE = 'line' AND EVENT_MANIPULATION = 'UPDATE'",
+    );
+    await t.fresh.sql(`DROP TRIGGER ${trigger}; UPDATE line SET item = 3; ALTER TABLE item ADD added int`);
+    await t.pass('applyReverse');
+    await t.expectEqual('line');
+    await t.fresh.sql("SET @perennial_writes = 1; UPDATE item SET name = 'unseen' WHERE id = 2");
+    await t.pass('applyReverse checkReverse');
+    await t.fresh.sql('TRUNCATE lot; ALTER TABLE item DROP added');
+    await t.pass('freezeTarget applyReverse verifyReverse unflip unfreeze stopReverse', { rollbackFence: 1 });
+    await t.expectEqual('item', 'line', 'lot');
+  });
+
+  test('keys of any type and spelling are followed both ways', async () => {
+    const tables = `CREATE TABLE unit (code varchar(9) PRIMARY KEY, name text); CREATE TABLE stock (id int PRIMARY KEY, unit varchar(9), FOREIGN KEY (unit) REFERENCES unit (code));
+      CREATE TABLE tick (at timestamp(3) NOT NULL DEFAULT '2020-01-01', made datetime(6), tag varbinary(4), amount decimal(9,2), doc json, PRIMARY KEY (at, made, tag))`;
+    const tick = (second: number) =>
+      `INSERT INTO tick VALUES ('2026-01-01 08:00:0${second}.5', '2026-01-01 00:00:00.25', x'00ff', 1.5, '{"a": ${second}}')`;
+    const t = await between(
+      `${tables}; INSERT INTO unit VALUES ('kg', 'a'), ('箱\\t', 'b'); ${tick(1)}; ${tick(2)}`,
+      tables,
+    );
+    await t.load();
+    await t.old.sql(
+      `UPDATE unit SET code = 'KG' WHERE code = 'kg'; UPDATE tick SET amount = 2; ${tick(3)}; DELETE FROM tick WHERE SECOND(at) = 1`,
+    );
+    await t.cutOver();
+    await t.expectEqual('unit', 'tick');
+    await t.fresh.sql(`SET time_zone = '+08:00'; UPDATE unit SET code = 'Kg' WHERE code = 'kg'; UPDATE unit SET name = 'c'; INSERT INTO stock VALUES (1, 'KG');
+      UPDATE tick SET amount = 3 WHERE SECOND(at) = 3; ${tick(4)}; DELETE FROM tick WHERE SECOND(at) = 2`);
+    await t.pass('applyReverse');
+    await t.expectEqual('unit', 'stock', 'tick');
+    expect(await t.run.prove({ ended: false })).toEqual([]);
+  });
+
+  test('a row that collides under the collation stops the round, and replaces no other', async () => {
+    const unit = (collation: string) =>
+      `CREATE TABLE unit (code varchar(9) COLLATE ${collation} PRIMARY KEY)`;
+    const t = await between(
+      `${unit('utf8mb4_bin')}; INSERT INTO unit VALUES ('kg')`,
+      unit('utf8mb4_general_ci'),
+    );
+    await t.load();
+    await t.old.sql("INSERT INTO unit VALUES ('KG')");
+    expect(await t.run.steps('applyDelta')).toEqual(saying('"KG" and "kg" are the same key'));
+    expect(await t.fresh.sql('SELECT * FROM unit')).toEqual(['kg']);
+    await t.old.sql("UPDATE unit SET code = 'g' WHERE code = 'KG'");
+    await t.pass('applyDelta deliver');
+    await t.expectEqual('unit');
+  });
+
+  test('an interrupted delivery continues after the source has changed', async () => {
+    const table = (collation: string) =>
+      `CREATE TABLE item (id int PRIMARY KEY, code varchar(9) COLLATE ${collation} UNIQUE)`;
+    const rows = Array.from({ length: 10_500 }, (_, i) => `(${2 * i}, 'c${i}')`);
+    const t = await between(
+      `${table('utf8mb4_bin')}; INSERT INTO item VALUES ${rows}, (30000, 'C7')`,
+      table('utf8mb4_general_ci'),
+    );
+    expect(await t.run.copy()).toEqual([]);
+    expect(await t.run.steps('deliver')).toEqual(saying('same key'));
+    expect(await t.fresh.sql('SELECT COUNT(*) FROM item')).toEqual(['10000']);
+    await t.old.sql(
+      "DELETE FROM item WHERE id IN (2, 4); UPDATE item SET code = 'moved' WHERE code = 'c7'; INSERT INTO item VALUES (1, 'early'), (30001, 'late')",
+    );
+    await t.pass(checks);
+    await t.expectEqual('item');
+    await t.pass('stopDelta discardLoad');
+    expect([await t.fresh.sql('SELECT COUNT(*) FROM item'), await leftIn(t.fresh)]).toEqual([['0'], ledger]);
+  });
+
+  test('a back-out returns the users’ writes, and the next attempt goes on from there', async () => {
+    const t = await between(
+      `${items}; ${someItems}`,
+      `${items}; INSERT INTO item VALUES (90, 'z', 'installed')`,
+    );
+    const own = 'item WHERE id <> 90';
+    await t.load();
+    await t.cutOver();
+    await t.fresh.sql("INSERT INTO item (code) VALUES ('d'); DELETE FROM item WHERE id = 1");
+    await t.pass(backOut);
+    await t.expectEqual(own);
+    expect(await t.side()).toEqual(['source']);
+    await expect(t.fresh.sql('DELETE FROM item')).rejects.toThrow(refused);
+    await expect(t.run.steps('flip')).rejects.toThrow('was undone');
+    await t.old.sql("UPDATE item SET name = 'again'");
+    await t.pass(checks);
+    await t.cutOver(2);
+    await t.expectEqual(own);
+    await t.pass(`${backOut} stopDelta discardLoad`, { fence: 2 });
+    expect(await t.fresh.sql('SELECT name FROM item')).toEqual(['installed']);
+  });
+
+  test('the switch waits for no refused transaction, and a freeze waits for every accepted one', async () => {
+    const t = await between(`${items}; ${someItems}`, items);
+    await t.load();
+    const [user, reader] = [await sessionOf(t.fresh.erpUrl), await sessionOf(t.fresh.erpUrl)];
+    await user('BEGIN');
+    await expect(user("UPDATE item SET name = 'early' WHERE id = 1")).rejects.toThrow(refused);
+    await reader('BEGIN');
+    await reader('SELECT * FROM item');
+    await t.cutOver();
+    await user('BEGIN');
+    await user("UPDATE item SET name = 'slow' WHERE id = 1");
+    await t.pass('applyReverse checkReverse');
+    const freezing = t.pass('freezeTarget');
+    const waiting =
+      "SELECT ID FROM information_schema.PROCESSLIST WHERE DB = DATABASE() AND INFO LIKE '%UPDATE perennial_gate%' AND ID <> CONNECTION_ID()";
+    await expect.poll(() => t.fresh.sql(waiting), { timeout: 15_000 }).toHaveLength(1);
+    await user("UPDATE item SET name = 'slower' WHERE id = 2");
+    await user('COMMIT');
+    await freezing;
+    // Its snapshot still has the gate as it was.
+    await expect(reader("UPDATE item SET name = 'late'")).rejects.toThrow();
+    await t.pass('applyReverse verifyReverse unflip unfreeze', { rollbackFence: 1 });
+    expect(await t.old.sql('SELECT name FROM item ORDER BY id')).toEqual(['slow', 'slower', 'three']);
+  });
+
+  test.each([
+    ['before its check', "UPDATE item SET name = 'wrong' WHERE id = 2", ''],
+    ['after its check', 'DO 0', 'DELETE FROM item WHERE id = 2'],
+  ])('a rollback finds a row that was damaged in the old system %s', async (_, before, after) => {
+    const t = await between(`${items}; ${someItems}`, items);
+    await t.goLive();
+    await t.old.sql(`SET @perennial_writes = 1; ${before}`);
+    await t.pass('applyReverse checkReverse');
+    await t.old.sql(`SET @perennial_writes = 1; ${after}`);
+    expect(await t.run.steps('freezeTarget applyReverse verifyReverse')).toHaveLength(1);
+  });
+
+  test('a rollback whose freeze has expired does not switch', async () => {
+    const t = await between(`${items}; ${someItems}`, items);
+    await t.goLive();
+    await t.pass(beforeUnflip, { deadlineAt: Date.now() });
+    await t.fresh.sql("INSERT INTO item (code) VALUES ('d')");
+    expect(await t.run.steps('unflip', { rollbackFence: 1 })).toEqual(saying('freeze'));
+    expect(await t.side()).toEqual(['target']);
+    await expect(t.old.sql('DELETE FROM item')).rejects.toThrow(refused);
+  });
+
+  test('a value that cannot come back stops a rollback, and its row is still listed after the run', async () => {
+    const table = 'CREATE TABLE lot (id int PRIMARY KEY, shift time)';
+    const t = await between(
+      `${table}; INSERT INTO lot VALUES (1, '08:00'); CREATE TABLE note (id int PRIMARY KEY, said varchar(2))`,
+      `${table}; CREATE TABLE note (id int PRIMARY KEY, said text)`,
+    );
+    await t.goLive();
+    await t.fresh.sql("UPDATE lot SET shift = '30:00'");
+    expect(await t.run.stalled()).toEqual(saying('lot.shift in row 1'));
+    expect(await t.run.steps('checkReverse')).toEqual(saying('lot.shift in row 1'));
+    await t.fresh.sql("UPDATE lot SET shift = '06:00'; INSERT INTO note VALUES (1, 'too long')");
+    expect(await t.run.stalled()).toEqual([]);
+    await t.pass('closeReverse stopReverse clearStaging');
+    expect(await t.run.laterWrites()).toMatchObject([
+      { table: 'note', state: 'held', row: { id: '1', said: 'too long' } },
+    ]);
+  });
+
+  test.each([
+    ['TRUNCATE item', 'has 0 rows in MySQL, but should have 3', 'missing: 3'],
+    ["SET @perennial_writes = 1; INSERT INTO item VALUES (9, 'x', '')", 'has 4 rows', 'has 4 rows'],
+    ['ALTER TABLE item MODIFY name varchar(3)', 'were altered', 'changed: 1'],
+    ['UPDATE perennial_gate SET closed_until = 0', 'no longer matches', 'no longer matches'],
+    ['UPDATE perennial_gate SET pushes = 7', 'no longer matches', 'no longer matches'],
+  ])('after %s in the target, nobody is switched', async (sql, inFreeze, beforeGo) => {
+    const t = await between(`${items}; ${someItems}`, items);
+    await t.load();
+    await t.fresh.sql(sql);
+    expect(await t.run.steps(`${beforeFlip} flip`)).toEqual(saying(inFreeze));
+    expect(await t.run.steps('deliver')).toEqual(saying(beforeGo));
+    expect(await t.side()).toEqual([]);
+  });
+
+  test('a run that has lost its staging says so, never switches, and can be aborted', async () => {
+    const t = await between(`${items}; ${someItems}`, items);
+    await t.load();
+    await t.pass(beforeFlip);
+    await loseStaging(t.run.no);
+    for (const step of ['flip', 'applyDelta', 'deliver', 'freeze'])
+      expect(await t.run.steps(step)).toEqual(saying('staging database is gone'));
+    await t.pass(`${backOut} stopDelta discardLoad clearStaging`);
+    expect([await leftIn(t.old), await leftIn(t.fresh), await t.fresh.sql('SELECT * FROM item')]).toEqual([
+      [],
+      ledger,
+      [],
+    ]);
+    await t.old.sql('DELETE FROM item');
+  });
+
+  test('with staging lost in service, a rollback is refused and the run can end', async () => {
+    const t = await between(`${items}; ${someItems}`, items);
+    await t.goLive();
+    await loseStaging(t.run.no);
+    expect([await t.run.stalled(), await t.run.steps('checkReverse')]).toEqual(
+      Array(2).fill(saying('staging database is gone')),
+    );
+    await expect(t.run.steps('closeReverse')).rejects.toThrow('staging database is gone');
+    await t.pass('stopReverse clearStaging');
+    expect(await leftIn(t.fresh)).toEqual(ledger);
+  });
+
+  test('the target’s own triggers do not fire for changes, and count from the switch on', async () => {
+    const t = await between(`${items}; ${someItems}`, `${items}; CREATE TABLE trail (id int)`);
+    const erp = await sessionOf(t.fresh.erpUrl);
+    await erp("CREATE TRIGGER stamp BEFORE UPDATE ON item FOR EACH ROW SET NEW.name = 'stamped'");
+    await erp('CREATE TRIGGER trail AFTER DELETE ON item FOR EACH ROW INSERT INTO trail VALUES (OLD.id)');
+    expect(await t.run.validate()).toEqual(saying('item.trail'));
+    await erp('DROP TRIGGER trail');
+    await erp(
+      'CREATE TRIGGER trail AFTER DELETE ON item FOR EACH ROW IF @perennial_writes IS NULL THEN INSERT INTO trail VALUES (OLD.id); END IF',
+    );
+    await t.load();
+    await t.old.sql("UPDATE item SET name = 'changed'");
+    await t.cutOver();
+    await t.fresh.sql("UPDATE item SET code = 'x' WHERE id = 1; DELETE FROM item WHERE id = 2");
+    await t.rollBack();
+    expect([
+      await t.old.sql('SELECT name FROM item ORDER BY id'),
+      await t.fresh.sql('SELECT * FROM trail'),
+    ]).toEqual([['stamped', 'changed'], ['2']]);
+  });
+
+  test('validate names what cannot be done safely', async () => {
+    const tables = `${items}; CREATE TABLE log (said text)`;
+    const t = await between(
+      tables,
+      tables,
+      {},
+      'SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, TRIGGER, CREATE TEMPORARY TABLES',
+    );
+    expect(await t.run.validate()).toEqual(saying('GRANT DROP', 'cannot follow the rows of log'));
+
+    const one = await between(items, items);
+    const smoke = [
+      'DROP TABLE item',
+      'SELECT nothing FROM item',
+      "SELECT 1 FROM perennial_alias WHERE side = 'target'",
+    ];
+    one.run.plan.cutover.smoke = smoke.map((sql, i) => ({ id: `s${i}`, sql }));
+    expect(await one.run.validate()).toEqual(saying('READ ONLY', 'nothing'));
+    const ends = {
+      no: `M-${++count}`,
+      kind: 'mysql',
+      source: one.fresh.erpUrl,
+      target: one.fresh.url,
+      staging: postgres.url,
+    };
+    expect(await (await deliveryRun(ends, undefined, {}, false)).validate()).toEqual(
+      saying('the same database'),
+    );
+    const [first, second] = [await one.another(), await one.another()];
+    expect([await first.copy(), await second.copy()]).toEqual([[], saying(`${first.no} is cutting over`)]);
+  });
+};
