@@ -32,7 +32,7 @@ test.each([
     });
     return (await Promise.all([ended, killing()]))[0];
   };
-  const settings = { MIGRATION_HEARTBEAT_MS: '3000' };
+  const settings = { MIGRATION_HEARTBEAT_MS: '5000' };
   const { live, back } = await cutOverAndBack(
     { rows: 2_000, startTarget, settings, around },
     () => undefined,

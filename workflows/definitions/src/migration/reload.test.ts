@@ -50,7 +50,7 @@ test('a cutover into MySQL delivers before the comparison, and goes on following
     'delta',
     [{ step: 'deliver', waivable: false }],
   ]);
-  expect(game.asked.slice(-3)).toEqual(['deliver', 'compareAll', 'checkLoad']);
+  expect(game.asked.slice(-4)).toEqual(['deliver', 'compareAll', 'checkLoad', 'applyDelta']);
   game.say('retry', {});
   expect(stepsOf(game).slice(0, 2)).toEqual(['applyDelta', 'deliver']);
   expect(game.record().phase).toBe('go-no-go');

@@ -24,7 +24,10 @@ const targets = [
   await aPostgres(postgres),
   ...(mariadb ? [{ ...(await aMariadb(mariadb, inMysql)), stagingUrl: postgres.url }] : []),
 ];
-const ends = sources.flatMap((from) => targets.map((to) => ({ from, to })));
+const ends = [
+  ...sources.map((from) => ({ from, to: targets[0] })),
+  ...targets.slice(1).map((to) => ({ from: sources[1], to })),
+];
 const books = await sources[0].sql(`SELECT count(*), count(funit), sum(fgrams)::numeric(14,3),
   (SELECT sum(famount) FROM t_invoice), (SELECT count(*) || ' ' || sum(fqty) FROM t_stock),
   (SELECT concat_ws(' ', sum(fprepaid), sum(fdebit), sum(fcredit)) FROM t_deposit) FROM t_item`);

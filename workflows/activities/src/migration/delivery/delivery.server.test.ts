@@ -327,7 +327,7 @@ describe.skipIf(mariadbMissing)(mariadbTitle('a delivery into MariaDB'), { timeo
     await expect(
       (await run(undefined, { loadOnly: false, staging: undefined, largeObjects: true })).validate(),
     ).rejects.toMatchObject({
-      details: { errors: saying('loadOnly', 'staging', 'largeObjects').map((message) => ({ message })) },
+      details: { errors: saying('staging', 'largeObjects').map((message) => ({ message })) },
     });
     const blind = await (await into(old, tables, 'SELECT, INSERT, UPDATE, DELETE')).run();
     expect(await blind.validate()).toEqual(

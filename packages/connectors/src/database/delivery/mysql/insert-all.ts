@@ -1,9 +1,17 @@
 import { setTimeout } from 'node:timers/promises';
 import { inBatches } from '../batches.ts';
-import type { Batch } from '../port.ts';
-import { type Inserted, type Into, insertBatch, insertRows, type Prepared } from './insert-batch.ts';
+import type { Batch, Problem } from '../port.ts';
+import {
+  type Inserted,
+  type Into,
+  insertBatch,
+  insertRows,
+  type Prepared,
+  sendBatch,
+} from './insert-batch.ts';
 import { insertSql } from './insert-sql.ts';
 import { withoutDigest } from './rows.ts';
+import type { Session } from './session.ts';
 import { batchTable, createCopy } from './temporary-copy.ts';
 
 /** Builds each batch's statement while the server is busy with the previous one. */
@@ -50,3 +58,38 @@ export async function* insertAll(into: Into, batches: AsyncIterable<Batch>): Asy
     yield { stored, problems };
   }
 }
+
+/**
+ * For a table with a key. One session inserts while the other reads its batch back and commits. Only one inserts at a time
+ * and they commit in order, so an earlier batch never waits for a later one. `commit` returns the batch's problems.
+ */
+export const insertInTurns = async (
+  first: Into,
+  second: Session,
+  batches: AsyncIterable<Batch>,
+  commit: (session: Session, inserted: Inserted) => Promise<Problem[]>,
+): Promise<Problem[]> => {
+  let [into, other] = [first, { ...first, session: second }];
+  let last: Promise<Problem[]> = Promise.resolve([]);
+  let free = last;
+  const finish = async (
+    { session }: Into,
+    readBack: () => Promise<Inserted>,
+    earlier: Promise<Problem[]>,
+  ): Promise<Problem[]> => {
+    const [inserted, problems] = await Promise.all([readBack(), earlier]);
+    if (problems.length === 0) return commit(session, inserted);
+    await session.query('ROLLBACK');
+    return problems;
+  };
+  for await (const batch of prepared(first, batches)) {
+    if ((await free).length > 0) break;
+    await into.session.query('BEGIN');
+    const finished = finish(into, await sendBatch(into, batch), last);
+    // It is awaited a turn later.
+    finished.catch(() => undefined);
+    [free, last] = [last, finished];
+    [into, other] = [other, into];
+  }
+  return last;
+};

@@ -202,14 +202,20 @@ export type Prepared = { rows: Batch; sql: string };
 /** `stored`: the rows as MySQL has them, with all columns. */
 export type Inserted = { stored: Batch; problems: Problem[] };
 
-export const insertBatch = async (into: Into, { rows, sql }: Prepared): Promise<Inserted> => {
+/** Returns the function that reads the accepted rows back. */
+export const sendBatch = async (into: Into, { rows, sql }: Prepared): Promise<() => Promise<Inserted>> => {
   const problems: Problem[] = [];
   const accepted = await inServerZone(into.session, () => insertRows(into, rows, problems, sql));
-  const stored = await storedRows(into, accepted);
-  const compare = comparer(into);
-  for (let i = 0; i < accepted.length && problems.length < maxProblems; i++) {
-    const problem = compare(accepted[i] ?? '', stored[i]);
-    if (problem) problems.push(problem);
-  }
-  return { stored: stored.filter((row) => row !== undefined), problems };
+  return async () => {
+    const stored = await storedRows(into, accepted);
+    const compare = comparer(into);
+    for (let i = 0; i < accepted.length && problems.length < maxProblems; i++) {
+      const problem = compare(accepted[i] ?? '', stored[i]);
+      if (problem) problems.push(problem);
+    }
+    return { stored: stored.filter((row) => row !== undefined), problems };
+  };
 };
+
+export const insertBatch = async (into: Into, batch: Prepared): Promise<Inserted> =>
+  (await sendBatch(into, batch))();

@@ -51,7 +51,11 @@ const partOf = async (session: Session, delivery: Delivery): Promise<DeliveredPa
   },
 });
 
-const portOf = (session: Session): TargetPort => ({
+/** `inSecond` opens another session of the same database. */
+const portOf = (
+  session: Session,
+  inSecond: <T>(work: (second: Session) => Promise<T>) => Promise<T>,
+): TargetPort => ({
   tableNames: async () => (await session.query('SHOW TABLES')).map(([name]) => name ?? ''),
   describe: (tables) => describe(session, tables),
   inspect: (written, cutsOver) => inspect(session, written, cutsOver),
@@ -77,7 +81,7 @@ const portOf = (session: Session): TargetPort => ({
   takeOver: (run) => takeOver(session, run),
   cutover: (run) => cutoverPort(session, run),
   smokeSession: (alias) => smokeSession(session, alias),
-  write: (run, parts) => write(session, run, parts),
+  write: (run, parts) => inSecond((second) => write(session, run, parts, second)),
   advance: async (table, next) => {
     if (next > BigInt(await nextNumber(session, table)))
       await alterMysql(session.client, {
@@ -96,7 +100,13 @@ export const withMysqlTarget = <T>(
   resolve: ResolveSecret,
   work: (port: TargetPort) => Promise<T>,
   signal?: AbortSignal,
-): Promise<T> => inSession(target, resolve, (session) => work(portOf(session)), signal);
+): Promise<T> =>
+  inSession(
+    target,
+    resolve,
+    (session) => work(portOf(session, (inner) => inSession(target, resolve, inner, signal))),
+    signal,
+  );
 
 export const describeMysqlTarget = (target: Place, resolve: ResolveSecret): Promise<SchemaInfo> =>
   inSession(target, resolve, describeForDraft);

@@ -60,15 +60,24 @@ const lockName = (...names: string[]): string =>
   literal(`perennial ${createHash('sha256').update(JSON.stringify(names)).digest('hex').slice(0, 40)}`);
 
 /** A killed worker's connection may outlive it by hours, with its transaction open. Any user may end its own connections. */
-export const takeOver = async ({ database, query, number }: Session, run: string): Promise<void> => {
-  const own = lockName(database, run);
+const seize = async ({ query, number }: Session, name: string): Promise<void> => {
   do {
-    const holder = await number(`SELECT NULLIF(IS_USED_LOCK(${own}), CONNECTION_ID())`);
+    const holder = await number(`SELECT NULLIF(IS_USED_LOCK(${name}), CONNECTION_ID())`);
     if (holder > 0)
       await query(`KILL ${holder}`).catch((error: unknown) => {
         if (!hasCode(error, 'ER_NO_SUCH_THREAD')) throw error;
       });
-  } while ((await number(`SELECT GET_LOCK(${own}, 2)`)) !== 1);
+  } while ((await number(`SELECT GET_LOCK(${name}, 2)`)) !== 1);
+};
+
+/** For a delivery's second session, so that `takeOver` ends it too. */
+export const holdAsSecond = (session: Session, run: string): Promise<void> =>
+  seize(session, lockName(session.database, run, 'second'));
+
+export const takeOver = async (session: Session, run: string): Promise<void> => {
+  await seize(session, lockName(session.database, run));
+  await holdAsSecond(session, run);
+  await session.query(`DO RELEASE_LOCK(${lockName(session.database, run, 'second')})`);
 };
 
 export const lock = async (session: Session, run: string): Promise<void> => {

@@ -1,9 +1,9 @@
 import { explained } from '@perennial/domain/migration/message';
 import { SourceError } from '../../source-error.ts';
-import type { DeliveryPort, Part } from '../port.ts';
+import type { DeliveryPort, Part, Problem } from '../port.ts';
 import { nextNumber, readTables, type Table } from './describe.ts';
-import { insertAll } from './insert-all.ts';
-import { layoutOf } from './insert-batch.ts';
+import { insertAll, insertInTurns } from './insert-all.ts';
+import { type Inserted, type Into, layoutOf } from './insert-batch.ts';
 import {
   beginDelivery,
   createLedger,
@@ -15,7 +15,7 @@ import {
 import { isCounter } from './mirror-column.ts';
 import { readBack } from './read-back.ts';
 import { countDangling, orphans, referenceFinder } from './references.ts';
-import type { Session } from './session.ts';
+import { holdAsSecond, type Session } from './session.ts';
 
 export const tableNamed = (tables: readonly Table[], name: string): Table => {
   const table = tables.find((one) => one.name === name);
@@ -51,29 +51,42 @@ const begin = async (session: Session, run: string, parts: readonly Part[], tabl
   );
 };
 
+const writePart = async (into: Into, second: Session, part: Part, delivery: Delivery): Promise<Problem[]> => {
+  const commit = async (session: Session, { stored, problems }: Inserted): Promise<Problem[]> => {
+    if (problems.length > 0) {
+      await session.query('ROLLBACK');
+      return problems;
+    }
+    await recordBatch(session, delivery, stored);
+    await session.query('COMMIT');
+    delivery.rows += stored.length;
+    return [];
+  };
+  const batches = part.batches(delivery.rows, await lastKey(into.session, delivery));
+  if (delivery.keys > 0) return insertInTurns(into, second, batches, commit);
+  for await (const inserted of insertAll(into, batches)) {
+    const problems = await commit(into.session, inserted);
+    if (problems.length > 0) return problems;
+  }
+  return [];
+};
+
 export const write = async (
   session: Session,
   run: string,
   parts: readonly Part[],
+  second: Session,
 ): ReturnType<DeliveryPort['write']> => {
   const { tables } = await readTables(session);
   const work = await begin(session, run, parts, tables);
   const deliveries = work.map(({ delivery }) => delivery);
   // An earlier attempt's rows may have changed since, and rows without a key are compared before they reach their table.
   const verified = deliveries.filter(({ rows, keys }) => rows === 0 && keys > 0);
-  for (const { part, table, delivery } of work)
-    for await (const { stored, problems } of insertAll(
-      { session, table, layout: delivery },
-      part.batches(delivery.rows, await lastKey(session, delivery)),
-    )) {
-      if (problems.length > 0) {
-        await session.query('ROLLBACK');
-        return { problems, tables: [] };
-      }
-      await recordBatch(session, delivery, stored);
-      await session.query('COMMIT');
-      delivery.rows += stored.length;
-    }
+  await holdAsSecond(second, run);
+  for (const { part, table, delivery } of work) {
+    const problems = await writePart({ session, table, layout: delivery }, second, part, delivery);
+    if (problems.length > 0) return { problems, tables: [] };
+  }
   return {
     // While the source is in use, a parent may only be late. The cutover checks its keys itself.
     problems: await orphans(
