@@ -139,9 +139,7 @@ export const cutOverAndBack = async (
   const connections = { OLD: old.url, NEW: fresh.url, PERENNIAL_STAGING_URL: staging.url, ...settings };
   const product = closing.adopt(await startProduct(connections), ({ stop }) => stop());
 
-  const plan = withoutCountdown(
-    await product.draft('OLD', 'NEW', '--kind', 'mysql', '--pair', 'item=material'),
-  );
+  const plan = withoutCountdown(await product.draft('OLD', 'NEW', '--pair', 'item=material'));
   const writer = steadyWriter(old, fresh, rows);
   const no = await product.start({ ...plan, rehearsals: { count: Number(rows < 10_000) } });
   const ready = await writer.during(product.until(no, ({ phase }) => phase === 'go-no-go'));
@@ -153,6 +151,7 @@ export const cutOverAndBack = async (
   if (rows < 10_000) await product.prove(no);
   const back = await writer.during(around(() => product.rollBack(no), product, live));
   say(`rollback: ${secondsLine(await product.stepSeconds(back))}`);
+  if (rows < 10_000) say(await product.prove(no, false));
   await writer.during(sleep(1_000));
   await writer.check(old);
   return { live, back, peakMb: product.copyWorkerPeakMb() };

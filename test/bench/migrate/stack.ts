@@ -117,7 +117,8 @@ export const startProduct = async (connections: Record<string, string>) => {
       return until(no, ({ outcome }) => outcome !== undefined);
     },
     /** Rejects unless the run is proven. */
-    prove: (no: string): Promise<string> => perennial('migrate', 'prove', no, '--deep'),
+    prove: (no: string, isDeep = true): Promise<string> =>
+      perennial('migrate', 'prove', no, ...(isDeep ? ['--deep'] : [])),
     /** The activities that have begun, each with the process that runs it. */
     runningSteps: async ({
       workflow,

@@ -92,15 +92,15 @@ const describe = async (deps: StepDeps, database: Source | Target, tenant: strin
   }
 };
 
-/** A draft takes the target's kind from its URL, so that nobody has to state it. */
-const isMysqlTarget = async (
+/** A draft takes a database's kind from its URL, so that nobody has to state it. */
+const isMysql = async (
   deps: StepDeps,
-  { kind, connection }: Target,
+  { kind, connection }: Pick<Source, 'kind' | 'connection'>,
   tenant: string,
 ): Promise<boolean> => kind === 'mysql' || isMysqlAddress(await deps.resolveSecret(connection, tenant));
 
 const describeTarget = async (deps: StepDeps, database: Target, tenant: string) => {
-  if (await isMysqlTarget(deps, database, tenant))
+  if (await isMysql(deps, database, tenant))
     return describeMysqlTarget(database, (name) => deps.resolveSecret(name, tenant));
   const info = await describe(deps, database, tenant);
   const target = await openTarget(database, (name) => deps.resolveSecret(name, tenant));
@@ -113,7 +113,9 @@ const describeTarget = async (deps: StepDeps, database: Target, tenant: string) 
   }
 };
 
-const describeSource = async (deps: StepDeps, source: Source, tenant: string) => {
+const describeSource = async (deps: StepDeps, given: Source, tenant: string) => {
+  const isMisnamed = given.kind === 'postgres' && (await isMysql(deps, given, tenant));
+  const source: Source = isMisnamed ? { ...given, kind: 'mysql' } : given;
   const schema = await describe(deps, source, tenant);
   const suggested = await suggestSettings(source, (name) => deps.resolveSecret(name, tenant), schema);
   return { ...schema, ...(suggested && { suggested }) };
@@ -181,7 +183,7 @@ export const jobHandlers = (deps: StepDeps): JobHandlers => ({
     ),
   'draft-target': (asks, { tenant }) =>
     withConnectionErrors('/target', async () => {
-      if (await isMysqlTarget(deps, asks.target, tenant))
+      if (await isMysql(deps, asks.target, tenant))
         throw invalid([
           {
             path: '/createTarget',

@@ -2,6 +2,7 @@
 import type { DeliveryFacts } from '@perennial/domain/migration/check/rules';
 import type { ColumnInfo, ForeignKey } from '@perennial/domain/migration/schema-info/rules';
 import type { Text } from '@perennial/messages/message';
+import type { Counter } from '../ports.ts';
 
 /** Rows in COPY text format, without newlines. Bytes are plain hexadecimal, booleans 0 or 1, and instants in UTC. */
 export type Batch = string[];
@@ -68,13 +69,15 @@ export type DeliveryPort = {
   rehearse: (table: string, parts: readonly Part[], replaced: readonly string[]) => Promise<Problem[]>;
   /** Call it before any change. Disconnects an earlier attempt of this run, and waits for other runs. */
   lock: (run: string) => Promise<void>;
+  /** Lifts the freeze that a rollback has left. */
+  unfreeze: () => Promise<void>;
   /** `lock` without waiting for other runs. */
   takeOver: (run: string) => Promise<void>;
   /** Leaves the port good for nothing else. The result counts a query's rows. With `alias`, it sees the target as in service. */
   smokeSession: (alias?: string) => Promise<(sql: string) => Promise<number>>;
   /** Continues where it was interrupted. A batch is committed only if it reads back as it was sent. */
   write: (run: string, parts: readonly Part[]) => Promise<{ problems: Problem[]; tables: ReadBack[] }>;
-  advance: (table: string, next: bigint) => Promise<void>;
+  advance: (counter: Counter) => Promise<void>;
   readBack: (run: string) => Promise<ReadBack[]>;
   /** Why the rows of these runs cannot be removed. */
   obstacles: (runs: readonly string[]) => Promise<Problem[]>;

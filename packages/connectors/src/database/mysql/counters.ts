@@ -37,50 +37,53 @@ export const readCounters = async (
 };
 
 /**
- * Moves AUTO_INCREMENT past numbers whose rows no longer exist. An insert that is rolled back does it without the ALTER privilege
- * or a metadata lock. A table with INSERT triggers is left alone, because what they do may not roll back.
+ * Tries to move AUTO_INCREMENT past `last` by an insert that is rolled back, which needs neither the ALTER privilege nor a
+ * metadata lock. A table with INSERT triggers is left alone, because what they do may not roll back. The session must be
+ * exempt from a freeze, and must not check foreign keys.
  */
+export const skipNumbers = async (
+  client: MysqlSession,
+  database: string,
+  { table, column, last }: Counter,
+): Promise<void> => {
+  const run = (sql: string) => textRows(client, sql);
+  const triggers = await run(
+    `SELECT TRIGGER_NAME FROM information_schema.TRIGGERS
+     WHERE EVENT_OBJECT_SCHEMA = ${literal(database)} AND EVENT_OBJECT_TABLE = ${literal(table)} AND EVENT_MANIPULATION = 'INSERT'`,
+  );
+  const [engine] = (
+    await run(`SELECT ENGINE FROM information_schema.TABLES WHERE ${tablesIn(database, [table])}`)
+  ).flat();
+  if (engine !== 'InnoDB' || triggers.some(([name]) => !isOwnObject(name ?? ''))) return;
+  await run('BEGIN');
+  // IGNORE fills the other columns. After a SELECT, a duplicate moves the counter too.
+  await run(`INSERT IGNORE INTO ${qualified(database, table)} (${ident(column)}) SELECT ${BigInt(last)}`);
+  await run('ROLLBACK');
+};
+
+/** Skips the numbers that the other system has issued to rows which no longer exist. */
 export const advanceCounters = async (
   connectionString: string,
   database: string,
   issued: readonly Counter[],
 ): Promise<void> => {
   const { client } = await openSession(connectionString);
-  const run = (sql: string) => textRows(client, sql);
   try {
     for (const sql of ['SET SESSION TRANSACTION READ WRITE', ourMark, 'SET foreign_key_checks = 0'])
-      await run(sql);
-    const own = new Map(
-      (
-        await readCounters(
-          client,
-          database,
-          issued.map(({ table }) => table),
-        )
-      ).map((one) => [one.table, one]),
+      await textRows(client, sql);
+    const own = await readCounters(
+      client,
+      database,
+      issued.map(({ table }) => table),
     );
-    for (const { table, column, last } of issued) {
-      const counter = own.get(table);
-      if (counter?.column !== column || BigInt(counter.last) >= BigInt(last)) continue;
-      const columns = await catalogColumns(client, database, table);
-      const triggers = await run(
-        `SELECT TRIGGER_NAME FROM information_schema.TRIGGERS
-         WHERE EVENT_OBJECT_SCHEMA = ${literal(database)} AND EVENT_OBJECT_TABLE = ${literal(table)} AND EVENT_MANIPULATION = 'INSERT'`,
-      );
-      const [engine] = (
-        await run(`SELECT ENGINE FROM information_schema.TABLES WHERE ${tablesIn(database, [table])}`)
-      ).flat();
-      if (engine !== 'InnoDB' || triggers.some(([name]) => !isOwnObject(name ?? ''))) continue;
-      // The other values are those of any row, so that they pass the table's checks. A duplicate moves the counter too.
-      const names = columns.flatMap(({ name, generation }) => (generation === '' ? name : []));
-      const values = names.map((name) => (name === column ? BigInt(last) : `t.${ident(name)}`));
-      await run('BEGIN');
-      await run(
-        `INSERT IGNORE INTO ${qualified(database, table)} (${names.map(ident)})
-         SELECT ${values} FROM (SELECT 1) AS one LEFT JOIN (SELECT * FROM ${qualified(database, table)} LIMIT 1) AS t ON TRUE`,
-      );
-      await run('ROLLBACK');
-    }
+    for (const counter of issued)
+      if (
+        own.some(
+          ({ table, column, last }) =>
+            table === counter.table && column === counter.column && BigInt(last) < BigInt(counter.last),
+        )
+      )
+        await skipNumbers(client, database, counter);
   } finally {
     await endSession(client);
   }

@@ -622,7 +622,7 @@ describe('gates', () => {
     [
       'a cut-over longer than its freeze',
       { cutover: { ...cutover, freezeMs: 1 } },
-      ['error /phases/cut-over/plannedMs freeze'],
+      ['warning /phases/cut-over/plannedMs freeze'],
     ],
     ['no smoke', { cutover: { ...cutover, smoke: [] } }, ['error /cutover smoke']],
     [

@@ -78,7 +78,7 @@ const cutoverFindings = (plan: Plan): Finding[] => {
       : []),
     ...(planned !== undefined && planned > cutover.freezeMs
       ? [
-          error(
+          warning(
             '/phases/cut-over/plannedMs',
             'freeze',
             msg('gates.freezeTooShort', { planned, freezeMs: cutover.freezeMs }),
@@ -90,7 +90,7 @@ const cutoverFindings = (plan: Plan): Finding[] => {
       ? []
       : [error('/cutover', 'smoke', msg('gates.noSmoke'), msg('remedy.addSmoke'))]),
     ...(cutover.smoke ?? []).flatMap(({ id, role }, i) =>
-      role === undefined && plan.application === undefined
+      role === undefined && plan.application === undefined && plan.target.kind === 'postgres'
         ? [warning(`/cutover/smoke/${i}`, 'role', msg('gates.smokeRole', { id }), msg('remedy.smokeRole'))]
         : [],
     ),

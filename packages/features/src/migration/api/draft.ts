@@ -116,7 +116,10 @@ export const draftRoute: Routes = (app, deps) => {
       if (selected.source.tables.length === 0) throw refuse('/exclude', msg('migration.draftNothingLeft'));
       const asks = {
         ...ends,
-        source: withSuggestedEncodings(ends.source, from),
+        source: withSuggestedEncodings(
+          from.engine === 'mysql' ? { ...ends.source, kind: from.engine } : ends.source,
+          from,
+        ),
         ...selectionOf(selected.source),
       };
       const created = createTarget

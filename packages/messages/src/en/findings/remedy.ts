@@ -102,7 +102,7 @@ export const remedy = {
   'remedy.bypassRls':
     'Give the user BYPASSRLS. If it owns the table, you can use ALTER TABLE … NO FORCE ROW LEVEL SECURITY during the migration instead.',
   'remedy.grantRole': 'Run CREATE ROLE "{name}" if it does not exist, and GRANT "{name}" to that user.',
-  'remedy.fixQuery': 'Correct the query, or grant its role USAGE on the schema and SELECT on the tables.',
+  'remedy.fixQuery': 'Correct the query, or grant its role the privileges that the error names.',
   'remedy.checkDisk': 'Check the disk of the target (df), or check again as a superuser.',
   'remedy.freeSpace': 'Free at least {size}.',
   'remedy.utf8': 'Create it with ENCODING UTF8.',

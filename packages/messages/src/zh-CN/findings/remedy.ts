@@ -102,7 +102,7 @@ export const remedy = {
   'remedy.bypassRls':
     '请授予该用户 BYPASSRLS；如该用户是表的所有者，也可在迁移期间执行 ALTER TABLE … NO FORCE ROW LEVEL SECURITY。',
   'remedy.grantRole': '如角色不存在，请先执行 CREATE ROLE "{name}"，再为该用户执行 GRANT "{name}"。',
-  'remedy.fixQuery': '请更正查询，或为其角色授予模式的 USAGE 和表的 SELECT 权限。',
+  'remedy.fixQuery': '请修正查询，或为其角色授予错误信息中指出的权限。',
   'remedy.checkDisk': '请检查目标库的磁盘（df），或以超级用户重新检查。',
   'remedy.freeSpace': '请至少释放 {size} 空间。',
   'remedy.utf8': '请以 ENCODING UTF8 创建目标库。',

@@ -66,8 +66,7 @@ export const advanceCounters = async (
   { target, schema, plan }: OpenTarget,
   port: TargetPort,
 ): Promise<void> => {
-  for (const { table, last } of await readCounters(target, schema, writtenTables(plan)))
-    await port.advance(table, BigInt(last) + 1n);
+  for (const counter of await readCounters(target, schema, writtenTables(plan))) await port.advance(counter);
 };
 
 /** `tables`: the read-back, if it is still current. */

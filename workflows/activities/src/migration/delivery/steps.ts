@@ -36,9 +36,15 @@ const beginLoad = async (open: OpenTarget, signal: AbortSignal): Promise<StepRes
   await updateMirror(open.target, { replaces: await predecessors(open) });
   const [conflict] = repeatedFindings(await withPort(open, (port) => conflictingParts(open, port), signal));
   if (conflict) return stopped(withRemedy(conflict));
-  const refusal = open.plan.loadOnly
-    ? undefined
-    : await withPort(open, (port) => fenceTarget(open, port), signal);
+  const refusal = await withPort(
+    open,
+    async (port) => {
+      const refused = open.plan.loadOnly ? undefined : await fenceTarget(open, port);
+      if (!refused) await port.unfreeze();
+      return refused;
+    },
+    signal,
+  );
   if (refusal) return refusal;
   await refreshMirror(open, 'loading');
   return undefined;

@@ -1,7 +1,9 @@
 import type { Target } from '@perennial/domain/migration/plan/rules';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import { unfreeze } from '../../cutover/freeze-mysql.ts';
 import { alterMysql } from '../../delta/source/when-unlocked.ts';
 import { catalogColumns } from '../../mysql/catalog.ts';
+import { skipNumbers } from '../../mysql/counters.ts';
 import { ident } from '../../mysql/identifier.ts';
 import { endSession } from '../../mysql/session.ts';
 import { openNamed, type ResolveSecret } from '../../resolve-connection.ts';
@@ -78,12 +80,18 @@ const portOf = (
   rehearse: async (table, parts, replaced) =>
     rehearse(session, tableNamed(await describe(session, [table]), table), parts, replaced),
   lock: (run) => lock(session, run),
+  unfreeze: () => unfreeze(session.client, session.database),
   takeOver: (run) => takeOver(session, run),
   cutover: (run) => cutoverPort(session, run),
   smokeSession: (alias) => smokeSession(session, alias),
   write: (run, parts) => inSecond((second) => write(session, run, parts, second)),
-  advance: async (table, next) => {
-    if (next > BigInt(await nextNumber(session, table)))
+  advance: async (counter) => {
+    const { table } = counter;
+    const next = BigInt(counter.last) + 1n;
+    const isBehind = async (): Promise<boolean> => BigInt(await nextNumber(session, table)) < next;
+    if (!(await isBehind())) return;
+    await skipNumbers(session.client, session.database, counter);
+    if (await isBehind())
       await alterMysql(session.client, {
         table,
         sql: `ALTER TABLE ${ident(table)} AUTO_INCREMENT = ${next}`,

@@ -1,5 +1,5 @@
 /** Each table of the target gets three triggers. They refuse users' writes while the gate is closed, and log them while it is open. */
-import { freeze, triggersIn, unfreeze } from '../../cutover/freeze-mysql.ts';
+import { freeze, triggersIn } from '../../cutover/freeze-mysql.ts';
 import { triggerName } from '../../delta/source/trigger-log.ts';
 import { alterMysql } from '../../delta/source/when-unlocked.ts';
 import { tablesIn } from '../../mysql/catalog.ts';
@@ -109,6 +109,7 @@ const drop = ({ client }: Session, table: string, name: string): Promise<void> =
 const install = async (
   session: Session,
   logging: Logging,
+  isWanted: (table: string) => boolean,
   onGap?: (table: string) => Promise<unknown>,
 ): Promise<void> => {
   const existing = await installed(session);
@@ -117,7 +118,10 @@ const install = async (
   )
     .map(([name]) => name ?? '')
     .filter(
-      (name) => !isOwnObject(name) && events.some((event) => existing.get(nameOf(name, event)) !== name),
+      (name) =>
+        !isOwnObject(name) &&
+        isWanted(name) &&
+        events.some((event) => existing.get(nameOf(name, event)) !== name),
     );
   if (lacking.length === 0) return;
   for (const table of (await readTables(session, lacking)).tables) {
@@ -160,15 +164,18 @@ export const triggerMethods = (
       await query(
         `INSERT INTO perennial_gate VALUES (1, ${quoted(run)}, 'loading', ${forever}, 0, ${quoted(JSON.stringify(logging))})`,
       );
-      await install(session, logging);
-      // An earlier run that was rolled back has left it frozen.
-      await unfreeze(client, database);
+      await install(session, logging, () => true);
       return undefined;
     },
     async repair() {
       const gate = await readGate(session);
       if (gate?.run !== run) return;
-      await install(session, gate, (table) =>
+      // A live system may create and drop tables of its own, which need triggers only for a freeze.
+      const isWanted = (name: string): boolean =>
+        gate.closedForMs > 0 ||
+        gate.followed.includes(name) ||
+        gate.cascades.some(({ table }) => table === name);
+      await install(session, gate, isWanted, (table) =>
         query(`INSERT INTO ${logTable} (table_name, row_key, op) VALUES (${quoted(table)}, '[]', 'all')`),
       );
     },

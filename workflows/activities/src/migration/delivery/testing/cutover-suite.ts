@@ -327,6 +327,7 @@ export const cutoverSuite = (start: () => Promise<TestMariadb>): void => {
     await expect(user("UPDATE item SET name = 'early' WHERE id = 1")).rejects.toThrow(refused);
     await reader('BEGIN');
     await reader('SELECT * FROM item');
+    await t.old.sql("INSERT INTO item (code) VALUES ('d'); DELETE FROM item WHERE code = 'd'");
     await t.cutOver();
     await user('BEGIN');
     await user("UPDATE item SET name = 'slow' WHERE id = 1");
