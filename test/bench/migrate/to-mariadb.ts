@@ -56,7 +56,7 @@ const measure = async (ends: Ends, dump: string, rows: number, reps: number, say
   }
   return [
     resultOf('delivery_rate', rates, 'rows/s'),
-    resultOf('delivery_against_dump', ratios, 'x', { op: '>=', target: 0.5 }),
+    resultOf('delivery_against_dump', ratios, 'x', { op: '>=', target: 1 }),
     resultOf('delivery_rss', peaks, 'MB', { op: '<=', target: 250 }),
   ];
 };
