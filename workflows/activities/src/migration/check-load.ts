@@ -22,6 +22,7 @@ import { recordChecks } from './record-measured.ts';
 import { rehearseRollback } from './rehearse-rollback.ts';
 import type { OpenRun } from './run-context.ts';
 import { stepResultOf } from './step-result.ts';
+import { noteUnmigrated } from './unmigrated.ts';
 import { writtenTables } from './written-tables.ts';
 
 /** A check may ask which system is in service; in the cutover it runs after the switch. */
@@ -66,6 +67,7 @@ export const checkLoad =
         ? await rehearseLargeObjects(run)
         : [...(await grantApplication(deps, of, run)), ...(await trySequences(run))];
       const smoke = await trySmokeChecks(run, isRehearsal);
+      if (!isRehearsal) await noteUnmigrated(run);
       // The report's smoke checks are those of the cutover.
       if (isRehearsal) await recordChecks(deps, { ...of, part: 'smoke', checks: smoke });
       const findings = [

@@ -65,6 +65,30 @@ test('a trigger that fills a new column keeps firing; the others are disabled ag
   expect(await fresh.run(disabled)).toEqual([]);
 });
 
+test('a rollback names the tables and columns outside the plan in which something was entered', async () => {
+  const part = 'CREATE TABLE part (id int PRIMARY KEY, name text);';
+  const { fresh, run } = await loaded(
+    await postgresDatabase(server, `${part} INSERT INTO part VALUES (1, 'a'), (2, 'b')`),
+    `${part} ALTER TABLE part ADD address text, ADD state varchar(9) NOT NULL DEFAULT 'new', ADD price numeric(9, 2) DEFAULT -1.5,
+       ADD more json DEFAULT '{}', ADD made timestamptz DEFAULT now(), ADD n int GENERATED ALWAYS AS IDENTITY;
+     CREATE TABLE account (t text); INSERT INTO account VALUES ('cash'); CREATE TABLE setting (v int); INSERT INTO setting VALUES (1)`,
+  );
+  await run.pass('checkLoad');
+  await run.cutOver();
+  await fresh.run("INSERT INTO part VALUES (3, 'c')", 'DELETE FROM part WHERE id = 1');
+  await run.pass('checkReverse');
+  await fresh.run(
+    "UPDATE part SET address = '', state = 'NEW' WHERE id = 2",
+    "UPDATE account SET t = 'bank'",
+  );
+  expect((await run.step('checkReverse')).findings).toMatchObject([
+    {
+      id: 'L0.back.unmigrated',
+      evidence: expect.stringContaining('(3): account, part.address, part.state.'),
+    },
+  ]);
+});
+
 test('stalled tables are reported, stop no other table, and catch up once the cause is gone', async () => {
   const ddl = ['denied', 'fine', 'renamed', 'unseen']
     .map((name) => `CREATE TABLE ${name} (id int PRIMARY KEY, v int);`)

@@ -30,6 +30,7 @@ import { lastReverseRound } from './reverse-steps.ts';
 import type { OpenRun } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
 import { rollbackFenceName } from './switch-over.ts';
+import { unmigratedChecks } from './unmigrated.ts';
 import { waitForWriters } from './wait-for-writers.ts';
 import { writtenTables } from './written-tables.ts';
 
@@ -99,7 +100,12 @@ const scopeOf = ({ schema, plan }: OpenRun): FreezeScope => ({ schema, tables: w
 
 export const rollbackSteps = (deps: StepDeps): RollbackSteps => ({
   checkReverse: (of) =>
-    stepOfRun(deps, withoutSurvey(of), async (run) => stepResultOf(await unreplicatedChecks(run, of.late))),
+    stepOfRun(deps, withoutSurvey(of), async (run) =>
+      stepResultOf([
+        ...(await unreplicatedChecks(run, of.late)),
+        ...(of.late ? [] : await unmigratedChecks(run)),
+      ]),
+    ),
   freezeTarget: (of) =>
     stepOfRun(deps, withoutSurvey(of), async (run, { signal }) => {
       await createCutover(run.target);

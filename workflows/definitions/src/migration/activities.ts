@@ -115,7 +115,7 @@ export type MigrationStepActivities = {
   /** `fence`: of the rollback. Once `unfreezeTarget` was called for it, it does nothing. */
   freezeTarget(of: CutoverRef): Promise<StepResult>;
   unfreezeTarget(of: CutoverRef): Promise<StepResult>;
-  /** Compares both systems while they are frozen. Includes the findings of `checkReverse`. */
+  /** Compares both systems while they are frozen. Includes what `checkReverse` finds in the migrated tables. */
   verifyReverse(of: ReverseRef): Promise<StepResult>;
   /** Replicates user writes back after an undone switchover. `counts` as for `applyReverse`. */
   returnWrites(of: CutoverRef & { interrupted?: true | undefined }): Promise<StepResult>;

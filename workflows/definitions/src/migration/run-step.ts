@@ -103,13 +103,14 @@ const longSteps: readonly StepName[] = [
   'verifyInvariants',
   'verifyTouched',
   'lastDelta',
+  'checkReverse',
   'verifyReverse',
   'reconcile',
   'checkFiles',
   'checkTarget',
   'clearStaging',
 ];
-const slowInMysql: readonly StepName[] = ['startDelta', 'stopDelta', 'checkReverse', 'discardLoad'];
+const slowInMysql: readonly StepName[] = ['startDelta', 'stopDelta', 'discardLoad'];
 const roundSteps: readonly StepName[] = ['applyDelta', 'applyReverse', 'closeReverse', 'returnWrites'];
 
 /** Short steps that go to the copy worker all the same, because the steps before them have filled its catalogue cache. */

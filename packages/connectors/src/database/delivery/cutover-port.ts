@@ -1,5 +1,6 @@
 /** What a cutover needs of the database that receives the rows, besides their first delivery. */
 import type { Side } from '../cutover/flip.ts';
+import type { Catalog } from '../delta/reverse/unmigrated.ts';
 import type { Batch, DeliveryPort, MirrorTable, Problem, ReadBack, Reference } from './port.ts';
 
 /** A foreign key whose action changes its child's rows, for which MySQL fires no trigger. */
@@ -73,7 +74,10 @@ export type CutoverPort = {
   switchBack: (alias: string, fence: number) => Promise<boolean>;
 };
 
-export type TargetPort = DeliveryPort & { cutover: (run: string) => CutoverPort };
+export type TargetPort = DeliveryPort & {
+  cutover: (run: string) => CutoverPort;
+  catalog: () => Promise<Catalog>;
+};
 
 /** A freeze counts as expired this long before its limit. */
 export const expiryMarginMs = 1_000;

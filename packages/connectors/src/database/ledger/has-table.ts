@@ -11,7 +11,8 @@ export const hasLedgerTable = async (
     | 'lookup_snapshot'
     | 'large_object'
     | 'discarded_row'
-    | 'replaced_row',
+    | 'replaced_row'
+    | 'unmigrated',
 ): Promise<boolean> => {
   const [row] = await textRows(client, 'SELECT to_regclass($1)', [`perennial.${table}`]);
   return row?.[0] != null;

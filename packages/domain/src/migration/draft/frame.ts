@@ -97,6 +97,7 @@ const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 /** Returns a row even if the table is empty. The verification checks rows; this checks that they can be queried. */
 const smokeSql = (tables: readonly TablePlan[], { engine }: SchemaInfo): string => {
   const names = tables.map(({ to }) => to);
+  if (names.length === 0) return 'SELECT 1';
   if (engine === 'mysql')
     return `SELECT count(*) FROM (SELECT 1 FROM \`${names.at(-1)?.replaceAll('`', '``')}\` LIMIT 1) AS sample`;
   const { schema, table } = splitTableName(

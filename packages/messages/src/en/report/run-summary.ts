@@ -118,9 +118,9 @@ export const runSummary = {
   'loss.refusal': 'There is no rollback. Version {to} and the data stay.',
   'upgrade.noData': 'An unexpected change to the data only causes a warning, not a rollback.',
   'cutover.reverse':
-    'You can return to the old system for up to {time}, unless the vendor ends hypercare sooner. New entries are copied back, but only those in migrated tables and columns. Anything else stays in the new system.',
+    'You can return to the old system for up to {time}, unless the vendor ends hypercare sooner. New entries in migrated columns are copied back.',
   'cutover.partialReverse':
-    'You can return to the old system for up to {time}, unless the vendor ends hypercare sooner. New entries in {count, plural, one {# table} other {# tables}} are not copied back: {list}. Nor is anything outside the migrated tables and columns.',
+    'You can return to the old system for up to {time}, unless the vendor ends hypercare sooner. New entries in {count, plural, one {# table} other {# tables}} are not copied back: {list}.',
   'upgrade.window':
     'It runs in a maintenance window, after the notice period. A separate notice gives the earliest date.',
   'change.tested': 'Test “{what}”: {result}',

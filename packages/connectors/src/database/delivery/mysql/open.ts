@@ -20,6 +20,7 @@ import { select, withoutDigest } from './rows.ts';
 import { connect, isSameDatabase, lock, type Session, takeOver } from './session.ts';
 import { smokeSession } from './smoke.ts';
 import { obstacles, remove, undo } from './undo.ts';
+import { mysqlCatalog } from './unmigrated.ts';
 import { selectSql } from './values.ts';
 import { tableNamed, write } from './write.ts';
 
@@ -83,6 +84,7 @@ const portOf = (
   unfreeze: () => unfreeze(session.client, session.database),
   takeOver: (run) => takeOver(session, run),
   cutover: (run) => cutoverPort(session, run),
+  catalog: () => mysqlCatalog(session),
   smokeSession: (alias) => smokeSession(session, alias),
   write: (run, parts) => inSecond((second) => write(session, run, parts, second)),
   advance: async (counter) => {

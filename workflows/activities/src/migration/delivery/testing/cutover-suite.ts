@@ -357,6 +357,24 @@ export const cutoverSuite = (start: () => Promise<TestMariadb>): void => {
     expect(await t.run.steps('freezeTarget applyReverse verifyReverse')).toHaveLength(1);
   });
 
+  test('a rollback names the tables and columns outside the plan in which something was entered', async () => {
+    const t = await between(
+      `${items}; ${someItems}`,
+      `${items}; ALTER TABLE item ADD address text, ADD state varchar(9) NOT NULL DEFAULT 'new', ADD price decimal(9, 2) DEFAULT 1.5,
+         ADD made datetime(6) DEFAULT CURRENT_TIMESTAMP(6), ADD twice int AS (length(code) * 2);
+       CREATE TABLE account (name text, spot point, more json); INSERT INTO account VALUES ('cash', POINT(1, 2), '[1]');
+       CREATE TABLE setting (v int); INSERT INTO setting VALUES (1)`,
+    );
+    await t.goLive();
+    await t.fresh.sql("INSERT INTO item (code) VALUES ('d'); DELETE FROM item WHERE id = 1");
+    await t.pass('checkReverse');
+    await t.fresh.sql(
+      "UPDATE item SET address = '', state = 'NEW' WHERE id = 2; UPDATE account SET name = 'bank'",
+    );
+    expect(await t.run.steps('checkReverse')).toEqual(saying('(3): account, item.address, item.state.'));
+    await t.pass('checkReverse', { late: true });
+  });
+
   test('a rollback whose freeze has expired does not switch', async () => {
     const t = await between(`${items}; ${someItems}`, items);
     await t.goLive();
