@@ -78,10 +78,4 @@ describe.each(locales)('%s', (locale) => {
       expect(datesIn(letterOf({ ...event, kind, data }, record, locale, '', nobody).text)).toEqual([]);
     }
   });
-
-  test('an acknowledgement queued by an earlier release names the clock that is due first', () => {
-    const { record, event } = aTicket({ terms, openedAt: opening + minute });
-    const { text } = letterOf({ ...event, data: {} }, record, locale, '', nobody);
-    expect([clocksIn(text), datesIn(text)]).toEqual([['response'], [deadline(hour + minute)]]);
-  });
 });

@@ -42,6 +42,7 @@ test('a schema is described', async () => {
 
 test.each([
   ['secret:AWAY', 'The database is unreachable.', 'database.unavailable'],
+  ['secret:MARIADB', 'The database is unreachable.', 'database.unavailable'],
   ['secret:WRONG', '/connection: secret:WRONG: The database rejected the credentials.', 'request.invalid'],
   ['secret:NONE', '/connection: secret:NONE: The database does not exist.', 'request.invalid'],
 ] as const)('%s: the database %s, and no word of where it is', async (connection, why, code) => {
@@ -67,10 +68,6 @@ test('a schema, a secret or a folder that is not there is the asker’s to corre
   await expect(handlers.introspect(files, of)).rejects.toMatchObject({
     code: 'request.invalid',
     message: expect.stringContaining('The folder cannot be read (ENOENT).'),
-  });
-  await expect(introspect('secret:MARIADB')).rejects.toMatchObject({
-    code: 'request.invalid',
-    message: expect.stringContaining('kind: mysql'),
   });
 });
 

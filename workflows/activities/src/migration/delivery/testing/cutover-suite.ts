@@ -15,7 +15,8 @@ const ofTarget = `${ofSource}, ALTER, CREATE TEMPORARY TABLES`;
 
 const checks = 'applyDelta verifyInvariants deliver compareAll checkLoad';
 const beforeFlip = 'freeze barrier lastDelta verifyTouched verifyInvariants setSequences startReverse';
-const beforeUnflip = 'applyReverse checkReverse freezeTarget applyReverse verifyReverse';
+const afterCheck = 'freezeTarget applyReverse verifyReverse';
+const beforeUnflip = `applyReverse checkReverse ${afterCheck}`;
 const backOut = 'unflip returnWrites stopReverse unfreeze';
 const refused = /not in service|takes no writes/;
 
@@ -82,7 +83,10 @@ export const cutoverSuite = (start: () => Promise<TestMariadb>): void => {
         load()
           .then(() => cutOver())
           .then(() => pass('stopDelta')),
-      rollBack: () => pass(`${beforeUnflip} unflip unfreeze stopReverse clearStaging`, { rollbackFence: 1 }),
+      rollBack: async (...accepted: string[]) => {
+        expect(await run.steps('applyReverse checkReverse')).toEqual(saying(...accepted));
+        await pass(`${afterCheck} unflip unfreeze stopReverse clearStaging`, { rollbackFence: 1 });
+      },
       expectEqual: async (...tables: string[]) => {
         for (const table of tables) {
           const sql = `SELECT * FROM ${table} ORDER BY 1`;
@@ -156,7 +160,7 @@ export const cutoverSuite = (start: () => Promise<TestMariadb>): void => {
     await t.fresh.sql(
       "INSERT INTO item (code) VALUES ('g'), ('h'); INSERT INTO line VALUES (5, 7); DELETE FROM item WHERE code = 'h'",
     );
-    await t.rollBack();
+    await t.rollBack('(1): setting.');
     await t.expectEqual('item', 'line', 'lot');
     expect(await t.side()).toEqual(['source']);
     expect(await t.run.prove({ ended: true })).toEqual([]);
@@ -460,7 +464,7 @@ export const cutoverSuite = (start: () => Promise<TestMariadb>): void => {
     await t.old.sql("UPDATE item SET name = 'changed'");
     await t.cutOver();
     await t.fresh.sql("UPDATE item SET code = 'x' WHERE id = 1; DELETE FROM item WHERE id = 2");
-    await t.rollBack();
+    await t.rollBack('(1): trail.');
     expect([
       await t.old.sql('SELECT name FROM item ORDER BY id'),
       await t.fresh.sql('SELECT * FROM trail'),
