@@ -8,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { collectionsOf } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { transactor } from '../core/transaction.ts';
+import { flushCache } from './flush-cache.ts';
 import { knownContracts } from './known-contracts.ts';
 import { openTicket } from './open.ts';
 import { settled } from './position.ts';
@@ -37,7 +38,7 @@ const openSlowly = async ({ failsAfterwards = false } = {}) => {
   if (failsAfterwards)
     slow.rows.tickets.updateMany = () =>
       Promise.reject(new mongoose.mongo.MongoNetworkError('connection reset'));
-  const open = openTicket(slow, { contractOf: knownContracts(slow) });
+  const open = openTicket(slow, { contractOf: knownContracts(slow) }, flushCache());
   const outcomes = await Promise.all(
     [1_001, 1_002].map((number) => {
       const { record, event } = aTicket({ tenant: scope.tenant, number });
