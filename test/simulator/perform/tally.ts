@@ -135,7 +135,7 @@ export const tallyCommand = (
     addressesIn(fields.requester).length === 0
   )
     ticket.isForCompany = true;
-  if (command === 'accept' && person.customer && typeof fields.rating === 'number')
+  if (['accept', 'rate'].includes(command) && person.customer && typeof fields.rating === 'number')
     ticket.rating = fields.rating;
   if (command === 'reopen') ticket.rating = undefined;
   const target = command === 'merge' ? tickets.get(textAt(body, 'into') ?? '') : undefined;
