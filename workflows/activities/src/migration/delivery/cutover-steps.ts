@@ -25,8 +25,6 @@ import { withPort } from './mirror.ts';
 type Step<Ref> = (of: Ref) => Promise<StepResult>;
 type Work = (open: OpenTarget, port: TargetPort, of: RunRef) => Promise<StepResult>;
 
-const stagingLost = (): ReturnType<typeof explained> => explained('deliver.stagingLost', {});
-
 /** Stops at the first that does not pass. Otherwise returns the result of them all. */
 const inTurn =
   <Ref>(...steps: Step<NoInfer<Ref>>[]): Step<Ref> =>
@@ -113,7 +111,9 @@ const inMysql = (deps: StepDeps, steps: MigrationStepActivities): MigrationStepA
     inStaging(of, async ({ target }) => (await mirrorState(target)).stage === 'open');
   /** A rehearsal has a mirror that is still open. */
   const requireStaging: Step<RunRef> = async (of) =>
-    (of.load ?? loadName) === loadName && (await isLost(of)) ? stopped(stagingLost()) : passed();
+    (of.load ?? loadName) === loadName && (await isLost(of))
+      ? stopped(explained('deliver.stagingLost', {}))
+      : passed();
   const staged = <Ref extends RunRef>(...all: Step<NoInfer<Ref>>[]): Step<Ref> =>
     inTurn<Ref>(requireStaging, ...all);
   const pulled = inTarget((open, port) => pull(open, port));

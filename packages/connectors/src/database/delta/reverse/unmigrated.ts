@@ -1,4 +1,4 @@
-/** Digests of what the new system holds outside the migrated tables and columns, which has no way back. */
+/** Digests of what the new system holds outside the migrated tables and columns, which is not copied back. */
 import type pg from 'pg';
 import { hasLedgerTable } from '../../ledger/has-table.ts';
 import { ident, nameSql, placeOf, qualified } from '../../postgres/identifier.ts';

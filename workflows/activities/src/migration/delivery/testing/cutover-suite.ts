@@ -413,7 +413,7 @@ export const cutoverSuite = (start: () => Promise<TestMariadb>): void => {
     ['ALTER TABLE item MODIFY name varchar(3)', 'were altered', 'changed: 1'],
     ['UPDATE perennial_gate SET closed_until = 0', 'no longer matches', 'no longer matches'],
     ['UPDATE perennial_gate SET pushes = 7', 'no longer matches', 'no longer matches'],
-  ])('after %s in the target, nobody is switched', async (sql, inFreeze, beforeGo) => {
+  ])('after %s in the target, the cutover stops', async (sql, inFreeze, beforeGo) => {
     const t = await between(`${items}; ${someItems}`, items);
     await t.load();
     await t.fresh.sql(sql);
