@@ -14,11 +14,13 @@ import { openTicket } from './open.ts';
 import { settled } from './position.ts';
 
 const scope: Scope = { tenant: 'north', actor: systemActor, requestId: 'test' };
+const start = Date.parse('2026-01-05T09:00:00+08:00');
+const commitMs = 1_000;
 
 /** Opens two tickets at once on a store where each commit takes a second, and which may fail right after it. */
 const openSlowly = async ({ failsAfterwards = false } = {}) => {
   const uri = freshDatabase();
-  const clock = { now: Date.parse('2026-01-05T09:00:00+08:00') };
+  const clock = { now: start };
   const now = () => clock.now;
   const store = openStore({ uri, now });
   const client = new mongoose.mongo.MongoClient(uri);
@@ -31,7 +33,7 @@ const openSlowly = async ({ failsAfterwards = false } = {}) => {
     now,
     transact: async (work) => {
       const result = await transactor(client)(work);
-      clock.now += 1_000;
+      clock.now += commitMs;
       return result;
     },
   };
@@ -50,10 +52,11 @@ const openSlowly = async ({ failsAfterwards = false } = {}) => {
 
 test('a reader that has kept up with the clock still gets the tickets', async () => {
   const { store, clock } = await openSlowly();
-  const readUpTo = settled(clock.now);
+  // The reader last read just before the first commit. The openings may share it, or follow each other in any order.
+  const readUpTo = settled(start + commitMs);
   clock.now += 5_000;
   const changed = await store.tickets.changedSince(scope, readUpTo, 10);
-  expect(changed.map(({ record }) => record.no)).toEqual(['T-1001', 'T-1002']);
+  expect(changed.map(({ record }) => record.no).toSorted()).toEqual(['T-1001', 'T-1002']);
 });
 
 test('an opening succeeds even if the store fails right after the commit', async () => {
