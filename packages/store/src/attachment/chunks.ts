@@ -1,5 +1,6 @@
 /** The bytes of an attachment in MongoDB. */
-import type { Collections, Rows } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 
 type Chunked = Pick<Rows['attachments'], '_id' | 'chunks'>;
 

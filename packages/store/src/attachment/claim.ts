@@ -1,6 +1,6 @@
 import { originalMailName } from '@perennial/domain/inbound/rules';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import type { Rows } from '../core/rows.ts';
 
 /**
  * Finds attachments that the caller may be about to refer to. Those that a purge may delete are marked, so that one

@@ -1,8 +1,9 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import { type Entry, entryOf } from '../audit/entry.ts';
-import type { Collections, Rows } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import type { Rows } from '../core/rows.ts';
 import { isConflict, type Session } from '../core/transaction.ts';
 import { chunkIds, writeChunks } from './chunks.ts';
 import type { Contents } from './content.ts';

@@ -1,9 +1,9 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
-import type { AttachmentOwner, Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
+import type { AttachmentOwner, Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 import type { Attachment, AttachmentRepository } from '../ports.ts';
 import { chunkBytes, writeChunks } from './chunks.ts';

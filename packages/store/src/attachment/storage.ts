@@ -5,8 +5,9 @@ import { msg } from '@perennial/messages/message';
 import pLimit from 'p-limit';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
-import type { Collections, Rows } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import type { Rows } from '../core/rows.ts';
 import type { SecretRepository } from '../secret/port.ts';
 import {
   type Connection,

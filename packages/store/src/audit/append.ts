@@ -1,7 +1,8 @@
 import type { AuditEvent, PersonalValue } from '@perennial/domain/audit/rules';
 import { noReason } from '@perennial/domain/reason/optional';
-import type { Collections, Rows } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 import { noteTenant } from '../reference/version.ts';
 import { checkVersions } from './check-versions.ts';

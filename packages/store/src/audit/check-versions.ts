@@ -1,5 +1,6 @@
 import { etagOf, preconditionOn, requireMatch } from '@perennial/domain/version/precondition';
-import type { Collections, Rows } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Lists and erases the personal values stored alongside events, without changing the events. */
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 import { ofTenant } from './marker.ts';
 import { placesBetween } from './place.ts';

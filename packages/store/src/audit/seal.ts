@@ -8,8 +8,9 @@ import { emptyFrontier, frontierOf, frontierRoot, grow } from '@perennial/domain
 import { leafText } from '@perennial/domain/audit/leaf';
 import { leafHash } from '@perennial/domain/audit/merkle';
 import { tileWidth } from '@perennial/domain/audit/tiles';
-import type { Collections, Rows } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 import { ofTenant } from './marker.ts';
 import { placeOf } from './place.ts';

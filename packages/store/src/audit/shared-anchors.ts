@@ -5,7 +5,7 @@
  */
 import { type Collection, MongoClient } from 'mongodb';
 import { openClient } from '../core/client.ts';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import { StoreNotUsable } from '../set-up/not-usable.ts';
 import type { Anchors } from './anchors.ts';
 

@@ -1,8 +1,8 @@
 /** Verifies the hash chain of each of a tenant's streams. Only the log can reveal a truncated stream. */
 import { personalValuesError } from '@perennial/domain/audit/personal';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
+import type { Rows } from '../core/rows.ts';
 import { genesis } from './append.ts';
 import { customerOf } from './entry.ts';
 import { Finding } from './finding.ts';

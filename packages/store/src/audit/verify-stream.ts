@@ -1,8 +1,8 @@
 import { personalValuesError } from '@perennial/domain/audit/personal';
 import { tileWidth } from '@perennial/domain/audit/tiles';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
+import type { Rows } from '../core/rows.ts';
 import type { AuditRepository } from '../ports.ts';
 import { genesis } from './append.ts';
 import { numberOf } from './place.ts';

@@ -11,9 +11,9 @@ import {
   restoreOf,
 } from '@perennial/domain/audit/restore';
 import { tileWidth } from '@perennial/domain/audit/tiles';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
+import type { Rows } from '../core/rows.ts';
 import { type Claim, claimOf, storedClaims } from './claims.ts';
 import { customerOf } from './entry.ts';
 import { Finding } from './finding.ts';

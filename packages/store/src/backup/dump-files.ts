@@ -7,7 +7,8 @@ import pLimit from 'p-limit';
 import { chunksOf } from '../attachment/chunks.ts';
 import { type Contents, isDamaged, isUnavailable } from '../attachment/content.ts';
 import type { DamagedFile } from '../attachment/storage-port.ts';
-import type { Collections, Rows } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import { documentsIn, type RawBatch } from './raw-batches.ts';
 
 type Row = Rows['attachments'];

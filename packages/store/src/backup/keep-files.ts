@@ -3,7 +3,7 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { chunkIds, readChunks, writeChunks } from '../attachment/chunks.ts';
 import { storageEntry } from '../attachment/move.ts';
 import { appendAudit } from '../audit/append.ts';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Side, Sides } from './reapply-access.ts';
 
 type Row = Rows['attachments'];

@@ -8,8 +8,8 @@ import { ObjectId } from 'mongodb';
 import type { mongo } from 'mongoose';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 
 /** A store, with the collections of the sign-in library. */

@@ -4,8 +4,9 @@ import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
-import type { Collections, Rows } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 
 export const calendarKey = (tenant: string, id: string, version: number): string =>

@@ -5,7 +5,7 @@ import { withdrawalActor } from '@perennial/domain/ticket-import/rules';
 import type { mongo } from 'mongoose';
 import { indexesOf } from '../record/row.ts';
 import { hasCode } from './bulk-client.ts';
-import type { Rows } from './collections.ts';
+import type { Rows } from './rows.ts';
 
 type Index = [
   Record<string, 1 | -1>,

@@ -1,9 +1,9 @@
 import { narrowedTo } from '@perennial/domain/access/period';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { pageOf, textCursor } from '../core/cursor.ts';
 import { positionAt, reach } from '../core/reach.ts';
+import type { Rows } from '../core/rows.ts';
 import type { DeliveryFilter } from './port.ts';
 import { deliveryOf } from './row.ts';
 

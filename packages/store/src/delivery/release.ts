@@ -2,8 +2,8 @@
 import { itemsOf, memberOf } from '@perennial/domain/input/salvage';
 import { customerAudiences } from '@perennial/domain/notice/rules';
 import { customerRow } from '@perennial/domain/register/schema';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import type { Rows } from '../core/rows.ts';
 import { isHeldRow } from '../register/held.ts';
 import { registerKey } from '../register/references.ts';
 import { writeRow } from '../register/write-row.ts';

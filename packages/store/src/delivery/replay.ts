@@ -2,8 +2,8 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { mongo } from 'mongoose';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import type { Rows } from '../core/rows.ts';
 import type { DeliveryRepository } from './port.ts';
 import { deliveryOf } from './row.ts';
 

@@ -1,7 +1,7 @@
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { customerAudiences } from '@perennial/domain/notice/rules';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 import { newRow } from '../inbound/row.ts';
 

@@ -1,4 +1,4 @@
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Delivery } from './port.ts';
 
 type Row = Rows['deliveries'];

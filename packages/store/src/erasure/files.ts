@@ -4,7 +4,7 @@
  */
 import { isActor } from '@perennial/domain/erasure/identity';
 import { memberOf } from '@perennial/domain/input/salvage';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Work } from './work.ts';
 
 /** The hashes of a message's attachments and of its original mail. */

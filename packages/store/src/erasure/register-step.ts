@@ -4,7 +4,7 @@ import type { Change } from '@perennial/domain/audit/rules';
 import { type Person, type RegisterName, registers } from '@perennial/domain/register/schema';
 import { editedRota } from '@perennial/domain/rota/edit';
 import type { Entry } from '../audit/entry.ts';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import { registerKey } from '../register/references.ts';
 import { changedEntry } from './entry.ts';
 import type { Done, Work } from './work.ts';

@@ -2,7 +2,7 @@
 import type { Decide } from '@perennial/domain/erasure/review';
 import { holds } from '@perennial/domain/erasure/scrub';
 import type { Entry } from '../audit/entry.ts';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import { queueErased } from '../search/queue.ts';
 import { positionAt } from '../ticket/position.ts';
 import { changedEntry } from './entry.ts';

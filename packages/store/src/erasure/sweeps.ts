@@ -22,7 +22,7 @@ import { fieldValue, type RecordType, type StoredRecord } from '@perennial/domai
 import { contactList } from '@perennial/domain/register/contact';
 import { registers } from '@perennial/domain/register/schema';
 import { withoutCode } from '@perennial/messages/message';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import type { NoticeJob } from '../notice/row.ts';
 import type { RecordRow } from '../record/row.ts';
 import { markFilesOfMessages } from './files.ts';

@@ -2,7 +2,7 @@
 
 import type { RecordType } from '@perennial/domain/record/define';
 import { perRecordType, type RecordCollection } from '@perennial/domain/record/layout';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import { markFilesOfEvents } from './files.ts';
 import {
   ofAgentTask,

@@ -5,7 +5,7 @@ import { isReference } from '@perennial/domain/erasure/identity';
 import { type Decide, excerptOf, withoutTicked } from '@perennial/domain/erasure/review';
 import { contactFields, isOnesContact } from '@perennial/domain/erasure/scrub';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import { loadReviewList, type ReviewList } from './review-list.ts';
 import type { Done, Work } from './work.ts';
 

@@ -5,7 +5,7 @@ import type { mongo } from 'mongoose';
 import type { SealKeyRow } from '../audit/seal-row.ts';
 import { mirrorCollection } from '../audit/shared-anchors.ts';
 import { withClient } from '../core/bulk-client.ts';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import { keyCopies } from '../secret/key-copies.ts';
 import { dataKeyBinding } from '../secret/key-ring.ts';
 import { rewrapValue } from './rewrap.ts';

@@ -1,8 +1,8 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 import { creditEntry } from '../credit/audit-entry.ts';
 import { knownContracts } from '../ticket/known-contracts.ts';

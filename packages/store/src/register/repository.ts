@@ -4,10 +4,10 @@ import { type RegisterName, type RegisterRow, registers } from '@perennial/domai
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { mongo } from 'mongoose';
 import { rowsById } from '../core/batch.ts';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { pageOf, textCursor } from '../core/cursor.ts';
 import { atOwnSites } from '../core/reach.ts';
+import type { Rows } from '../core/rows.ts';
 import type { RegisterRepository } from '../ports.ts';
 import { cached } from '../reference/cache.ts';
 import type { Wrapper } from '../secret/wrap.ts';

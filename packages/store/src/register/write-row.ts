@@ -2,8 +2,9 @@ import type { Change } from '@perennial/domain/audit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
-import type { Collections, Rows } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 import { changesOf } from './changes-of.ts';
 

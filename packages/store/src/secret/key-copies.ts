@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import type { NumberGuardOptions } from '../number/guard.ts';
 
 type KeyRow = Rows['dataKeys'];

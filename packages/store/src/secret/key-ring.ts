@@ -5,10 +5,10 @@
 import { randomBytes } from 'node:crypto';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { isOutage, unavailable } from '../core/outage.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 import { keyCopies } from './key-copies.ts';
 import type { DataKey, DataKeyRing } from './port.ts';

@@ -1,5 +1,6 @@
 import { sharedRead } from '../core/batch.ts';
-import type { Collections, Rows } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 
 type Info = Rows['storeInfo'] | null;
 

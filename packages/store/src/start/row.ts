@@ -1,6 +1,7 @@
 import { type Traced, traced } from '@perennial/domain/trace/context';
 import type { mongo } from 'mongoose';
-import type { Collections, Queued } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
+import type { Queued } from '../core/rows.ts';
 import { defaultPriority, jobsOf } from '../job/row.ts';
 import type { StartRow } from './port.ts';
 

@@ -1,7 +1,7 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { changesSearch } from '@perennial/domain/search/ticket-text';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 
 export const eventRowOf = (record: TicketRecord, event: TicketEvent, workflowId: string): Rows['events'] => ({
   _id: `${workflowId}/${event.seq}`,

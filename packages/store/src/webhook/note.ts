@@ -1,8 +1,8 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
-import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
+import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 
 type Row = Rows['registers'];

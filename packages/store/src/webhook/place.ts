@@ -1,5 +1,5 @@
 import type { Change } from '@perennial/domain/audit/rules';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import type { SealedSecret } from './row.ts';
 import { newSecret, type SecretSealer } from './sealed.ts';
 

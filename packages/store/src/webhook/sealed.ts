@@ -1,6 +1,6 @@
 /** A webhook's secrets as they are stored: wrapped by the master key, bound to tenant and id. */
 import { randomBytes } from 'node:crypto';
-import type { Rows } from '../core/collections.ts';
+import type { Rows } from '../core/rows.ts';
 import { masterKeyNeeded } from '../secret/key-ring.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import type { SealedSecret } from './row.ts';

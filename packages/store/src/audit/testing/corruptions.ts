@@ -2,8 +2,9 @@
  * Ways to tamper with a log through direct database access. Each names the event that verification must report, if
  * known.
  */
-import type { Collections, Rows } from '../../core/collections.ts';
+import type { Collections } from '../../core/collections.ts';
 import { hashOf } from '../../core/hash.ts';
+import type { Rows } from '../../core/rows.ts';
 
 type Corruption = {
   name: string;
