@@ -22,7 +22,14 @@ export const chatSchema = model('Chat', {
         at: instant.optional(),
         text: z.string(),
         articles: z
-          .array(z.object({ no: z.string(), title: z.string(), excerpt: z.string().optional() }))
+          .array(
+            z.object({
+              no: z.string(),
+              title: z.string(),
+              excerpt: z.string().optional(),
+              passage: z.string().optional(),
+            }),
+          )
           .optional(),
       }),
     )

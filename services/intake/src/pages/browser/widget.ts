@@ -7,7 +7,7 @@ type Line = {
   from: 'user' | 'assistant' | 'agent';
   name?: string;
   text: string;
-  articles?: { no: string; title: string; excerpt?: string }[];
+  articles?: { no: string; title: string; excerpt?: string; passage?: string }[];
 };
 type Chat = { lines: Line[]; choices: { id: string; label: string }[]; withPerson: boolean; ticket?: string };
 
@@ -57,7 +57,7 @@ const lineOf = ({ id, from, name, text, articles = [] }: Line): HTMLElement =>
     { 'class': `line ${from}`, 'data-id': id },
     el('b', {}, name ?? messages[locale][from]),
     el('p', {}, text),
-    ...articles.map(({ no, title: heading, excerpt }) =>
+    ...articles.map(({ no, title: heading, passage, excerpt = passage }) =>
       el('article', {}, el('h2', {}, el('span', {}, no), ` ${heading}`), excerpt && el('p', {}, excerpt)),
     ),
   );
