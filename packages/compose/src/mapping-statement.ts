@@ -3,7 +3,7 @@
 import { listedBecause } from '@perennial/domain/migration/back/listed';
 import { tablesWritten } from '@perennial/domain/migration/check/reads';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
-import { targetTables } from '@perennial/domain/migration/plan/trial-load';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { Measured } from '@perennial/domain/migration/report/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
@@ -33,7 +33,7 @@ export const mappingFacts = (lang: Locale, plan: Plan, measured: readonly Measur
     ...(listed.length === plan.tables.length
       ? [t('statement.noReverse')]
       : sentence('partialReverse', listed.flatMap(tablesWritten))),
-    ...sentence('trialLoads', plan.notInService ? targetTables(plan) : []),
+    ...sentence('trialLoads', plan.notInService ? writtenTables(plan) : []),
     ...sentence('existingRows', plan.existingRows ?? []),
     ...sentence('totalsDiffer', differingTotals(measured)),
   ];

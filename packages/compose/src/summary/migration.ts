@@ -5,7 +5,7 @@ import { summarize } from '@perennial/domain/approval/summary';
 import { listedBecause } from '@perennial/domain/migration/back/listed';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
-import { targetTables } from '@perennial/domain/migration/plan/trial-load';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { Measured, Reconciliation, ReportScope } from '@perennial/domain/migration/report/rules';
 import type { MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
@@ -127,7 +127,7 @@ export const loadSummary = (facts: MigrationFacts): Summary =>
         plan.staging && t(plan.staging.connection === 'built-in' ? 'load.staged' : 'load.stagedElsewhere'),
         !isFileSource(plan.source) && t('load.risk'),
         plan.notInService
-          ? t('load.trials', { count: targetTables(plan).length })
+          ? t('load.trials', { count: writtenTables(plan).length })
           : isFileSource(plan.source) && t('load.exported'),
       ],
       unchecked: [!rows && t('load.unrehearsed'), ...data.unchecked],

@@ -3,7 +3,7 @@
  * row is written outside of one. One that writes reference data renews its version. What needs no
  * audit event is listed here with its reason.
  */
-import type { Rows } from '@perennial/store/core/collections';
+import type { Rows } from '@perennial/store/core/rows';
 
 type Collection = keyof Rows;
 

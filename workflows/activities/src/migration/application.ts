@@ -5,12 +5,12 @@ import {
 } from '@perennial/connectors/database/target/grants';
 import { isRefusal } from '@perennial/connectors/database/target/run-ddl';
 import { evidenceOf } from '@perennial/domain/migration/message';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import type { StepDeps } from './deps.ts';
 import { loadName, type RunRef } from './open-run.ts';
 import { recordChecks } from './record-measured.ts';
 import type { OpenRun } from './run-context.ts';
-import { writtenTables } from './written-tables.ts';
 
 const grant = async ({ target }: OpenRun, access: Access): Promise<Omit<CheckResult, 'level' | 'id'>> => {
   const name = access.role;

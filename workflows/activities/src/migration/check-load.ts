@@ -6,6 +6,7 @@ import { redirect, usedLiveTables } from '@perennial/connectors/database/rehears
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { cutsOverIntoMysql } from '@perennial/domain/migration/plan/cuts-over-into-mysql';
 import { smokeChecksOf } from '@perennial/domain/migration/plan/smoke';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { capped } from '../flow/capped.ts';
 import { accountLoad } from './accounting/account.ts';
@@ -23,7 +24,6 @@ import { rehearseRollback } from './rehearse-rollback.ts';
 import type { OpenRun } from './run-context.ts';
 import { stepResultOf } from './step-result.ts';
 import { noteUnmigrated } from './unmigrated.ts';
-import { writtenTables } from './written-tables.ts';
 
 /** A check may ask which system is in service; in the cutover it runs after the switch. */
 const pretendSwitch = (run: OpenRun): Promise<unknown> =>

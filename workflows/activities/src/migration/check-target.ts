@@ -3,6 +3,7 @@ import { mirrorState } from '@perennial/connectors/database/delivery/mirror-stat
 import { tablesChanged } from '@perennial/connectors/database/reload/changed';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { evidenceOf, explained } from '@perennial/domain/migration/message';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import { signedRowsCheck } from '@perennial/domain/migration/run/sign-off';
 import { type CheckResult, checkId } from '@perennial/domain/migration/verdict/rules';
 import { evidenceIn, msg, type Text } from '@perennial/messages/message';
@@ -14,7 +15,6 @@ import { stepOfTarget } from './open-run.ts';
 import { allLoads } from './reload/earlier-loads.ts';
 import type { OpenTarget } from './run-context.ts';
 import { passed, stepResultOf, stopped } from './step-result.ts';
-import { writtenTables } from './written-tables.ts';
 
 const changed = (name: string, why: Text): CheckResult => ({
   level: 'L2',

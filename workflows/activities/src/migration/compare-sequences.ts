@@ -12,13 +12,13 @@ import { sequenceItems } from '@perennial/domain/migration/coverage/list';
 import type { SequencePosition } from '@perennial/domain/migration/coverage/rules';
 import { columnKey, sequencesOf } from '@perennial/domain/migration/coverage/sequences';
 import { evidenceOf } from '@perennial/domain/migration/message';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { type SourcePositions, sourcePositions } from './counters.ts';
 import type { StepDeps } from './deps.ts';
 import { loadName, type RunRef } from './open-run.ts';
 import { reportCheck } from './record-measured.ts';
 import type { OpenRun } from './run-context.ts';
-import { writtenTables } from './written-tables.ts';
 
 const headOf = (name: string) =>
   ({ level: 'L0', id: `sequence.${name.replaceAll(/[^\p{L}\p{N}._-]/gu, '')}`.slice(0, 100) }) as const;

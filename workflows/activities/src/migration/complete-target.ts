@@ -24,6 +24,7 @@ import { violationsOf } from '@perennial/connectors/database/target/violations';
 import type { StepResult } from '@perennial/definitions/migration/activities';
 import { orderOf } from '@perennial/domain/migration/check/order';
 import { evidenceOf } from '@perennial/domain/migration/message';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import {
   headOf,
   keyOf,
@@ -37,7 +38,6 @@ import { isTransient } from './is-transient.ts';
 import { prepareMapping } from './mapping/shared-tables.ts';
 import type { OpenRun } from './run-context.ts';
 import { stepResultOf } from './step-result.ts';
-import { writtenTables } from './written-tables.ts';
 
 const writtenOf = ({ run, schema, plan }: OpenRun): Written => ({ run, schema, tables: writtenTables(plan) });
 

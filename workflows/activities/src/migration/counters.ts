@@ -7,8 +7,8 @@ import { ident, qualified } from '@perennial/connectors/database/postgres/identi
 import { textRows } from '@perennial/connectors/database/postgres/session';
 import { columnKey, copiedColumns } from '@perennial/domain/migration/coverage/sequences';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { OpenRun } from './run-context.ts';
-import { writtenTables } from './written-tables.ts';
 
 /** The counters of one side, under the names that their columns have on the side `into`. */
 const carried = (plan: Plan, counters: readonly Counter[], into: 'source' | 'target'): Counter[] => {

@@ -10,6 +10,7 @@ import type {
   StepResult,
 } from '@perennial/definitions/migration/activities';
 import { smokeChecksOf } from '@perennial/domain/migration/plan/smoke';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { asEvidence, msg, type Text } from '@perennial/messages/message';
 import { grantApplication } from './application.ts';
@@ -24,7 +25,6 @@ import type { OpenRun } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
 import { freezeSource, holdSource, switchBack, switchOver, undoSwitchOver } from './switch-over.ts';
 import { targetSessions } from './target-sessions.ts';
-import { writtenTables } from './written-tables.ts';
 
 type CutoverSteps = Pick<
   MigrationStepActivities,

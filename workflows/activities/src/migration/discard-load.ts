@@ -7,6 +7,7 @@ import { isRefusal } from '@perennial/connectors/database/target/run-ddl';
 import { reasonOf } from '@perennial/connectors/errors';
 import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
 import { evidenceOf } from '@perennial/domain/migration/message';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import { asEvidence, msg, type Text } from '@perennial/messages/message';
 import { log } from '@temporalio/activity';
 import type { StepDeps } from './deps.ts';
@@ -16,7 +17,6 @@ import { openTable } from './open-table.ts';
 import { newChanges, openCapturePlan } from './reverse-plan.ts';
 import type { OpenRun, OpenTarget } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
-import { writtenTables } from './written-tables.ts';
 
 /** Somebody else's rows refer to loaded ones. */
 const referenceCodes = ['23001', '23503'];

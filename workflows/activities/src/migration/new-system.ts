@@ -15,9 +15,9 @@ import {
 } from '@perennial/connectors/database/cutover/freeze';
 import { type CutoverPort, expiryMarginMs } from '@perennial/connectors/database/delivery/cutover-port';
 import { cutsOverIntoMysql } from '@perennial/domain/migration/plan/cuts-over-into-mysql';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import { withPort } from './delivery/mirror.ts';
 import type { OpenTarget } from './run-context.ts';
-import { writtenTables } from './written-tables.ts';
 
 export const aliasOf = ({ plan }: OpenTarget): string => plan.cutover?.flip?.alias ?? plan.site;
 

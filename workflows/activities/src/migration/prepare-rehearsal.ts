@@ -1,13 +1,12 @@
 import { copySchema, dropSchema } from '@perennial/connectors/database/rehearsal/copy-schema';
 import { suspendCycles } from '@perennial/connectors/database/target/constraints';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import { prepareTarget, unlessDdlRefused } from './complete-target.ts';
 import type { StepDeps } from './deps.ts';
 import { stepOfTarget, withoutSurvey, withSource } from './open-run.ts';
 import { replacedLoads } from './reload/earlier-loads.ts';
 import { passed } from './step-result.ts';
-
-import { writtenTables } from './written-tables.ts';
 
 /** A copy of every table the plan writes to: like the live table, or as the plan's DDL creates it. */
 export const prepareRehearsal =

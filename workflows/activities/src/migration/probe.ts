@@ -14,6 +14,7 @@ import { caveatsOf } from '@perennial/domain/migration/coverage/summary';
 import { targetLookupsOf } from '@perennial/domain/migration/expression/lookup';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import { fieldsOf } from '@perennial/domain/migration/report/fields';
 import type { Finding } from '@perennial/domain/migration/run/rules';
 import { msg } from '@perennial/messages/message';
@@ -31,7 +32,6 @@ import { stagingFacts } from './staging-facts.ts';
 import { withTargetFacts } from './target-info.ts';
 import { alteringTargetTriggers } from './target-triggers.ts';
 import { textsOf } from './texts-of.ts';
-import { writtenTables } from './written-tables.ts';
 
 /** Validates smoke, invariant and total queries now, so that they do not fail during the freeze. */
 const refusedQueries = async (

@@ -2,10 +2,10 @@
 
 import { redirect } from '@perennial/connectors/database/rehearsal/redirect';
 import { type QueryRows, queryPostgres } from '@perennial/connectors/database/verify/verify-invariant';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import type { OpenRun } from './run-context.ts';
-import { writtenTables } from './written-tables.ts';
 
 const timeoutMs = 30 * 60_000;
 

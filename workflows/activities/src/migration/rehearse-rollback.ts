@@ -5,11 +5,11 @@ import { isUnavailable } from '@perennial/connectors/database/is-unavailable';
 import { textRows } from '@perennial/connectors/database/postgres/session';
 import { reasonOf } from '@perennial/connectors/errors';
 import { evidenceOf } from '@perennial/domain/migration/message';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { clip } from '../flow/capped.ts';
 import { newChanges, openCapturePlan } from './reverse-plan.ts';
 import type { OpenRun } from './run-context.ts';
-import { writtenTables } from './written-tables.ts';
 
 const failed = { level: 'L0', id: 'rollback', verdict: 'failed' } as const;
 

@@ -26,6 +26,7 @@ import { parentColumns } from '@perennial/domain/migration/plan/parent-columns';
 import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { defaultWriterOf } from '@perennial/domain/migration/plan/shared-tables';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
 import { msg } from '@perennial/messages/message';
 import { permanentFailure } from '../flow/failure.ts';
@@ -35,7 +36,6 @@ import { slotName } from './open-changes.ts';
 import { infoOf } from './open-table.ts';
 import type { OpenRun } from './run-context.ts';
 import { whileUnchanged } from './while-unchanged.ts';
-import { writtenTables } from './written-tables.ts';
 
 export type ReversePlan<Carried = ReverseTable> = {
   carried: readonly Carried[];

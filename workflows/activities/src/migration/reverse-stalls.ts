@@ -2,10 +2,10 @@ import { createLaterWrites } from '@perennial/connectors/database/delta/reverse/
 import { stalledTables, uncapturedTables } from '@perennial/connectors/database/delta/reverse/stalls';
 import { tablesWritten } from '@perennial/domain/migration/check/reads';
 import { evidenceOf } from '@perennial/domain/migration/message';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { slotName } from './open-changes.ts';
 import type { OpenTarget } from './run-context.ts';
-import { writtenTables } from './written-tables.ts';
 
 type TableCheck = CheckResult & { table: string };
 

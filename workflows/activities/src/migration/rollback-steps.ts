@@ -15,6 +15,7 @@ import {
 import { undoSideEffects } from '@perennial/connectors/database/delta/reverse/undo-side-effects';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { evidenceOf } from '@perennial/domain/migration/message';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { asEvidence, msg, sentences } from '@perennial/messages/message';
 import { compareBack, withSides } from './compare-back.ts';
@@ -32,7 +33,6 @@ import { passed, stepResultOf } from './step-result.ts';
 import { rollbackFenceName } from './switch-over.ts';
 import { unmigratedChecks } from './unmigrated.ts';
 import { waitForWriters } from './wait-for-writers.ts';
-import { writtenTables } from './written-tables.ts';
 
 type RollbackSteps = Pick<
   MigrationStepActivities,

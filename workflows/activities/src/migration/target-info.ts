@@ -5,11 +5,11 @@ import { notOwnedOf } from '@perennial/connectors/database/target/constraints';
 import { hasStartedDdl, wasCreated } from '@perennial/connectors/database/target/ledger';
 import { previewTarget } from '@perennial/connectors/database/target/preview';
 import { type PlanFacts, rights } from '@perennial/domain/migration/check/rules';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { createdTables } from '@perennial/domain/migration/target/statements';
 import { replacedRuns } from './reload/earlier-loads.ts';
 import type { OpenRun, OpenTarget } from './run-context.ts';
-import { writtenTables } from './written-tables.ts';
 
 /**
  * The target as the plan's DDL will make it; undefined once that DDL has run, or if there is none. `anyRun` is for

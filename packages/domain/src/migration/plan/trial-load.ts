@@ -1,8 +1,6 @@
-import { tablesWritten } from '../check/reads.ts';
 import type { Plan } from './rules.ts';
 import { isFileSource } from './source-kind.ts';
-
-export const targetTables = ({ tables }: Plan): string[] => [...new Set(tables.flatMap(tablesWritten))];
+import { writtenTables } from './written-tables.ts';
 
 /** Where the rows go, and who approves that. The files and the mapping are bound by the reconciliation instead. */
 const frameOf = ({ site, source, target, staging, approvals, createTarget }: Plan): string =>
@@ -18,10 +16,10 @@ const frameOf = ({ site, source, target, staging, approvals, createTarget }: Pla
 
 /** Whether the load approval of one plan also covers a trial load under a later one. */
 export const coversTrialLoad = (approved: Plan, later: Plan): boolean => {
-  const named = targetTables(approved);
+  const named = writtenTables(approved);
   return (
     [approved, later].every(({ notInService, loadOnly }) => notInService && loadOnly) &&
     frameOf(approved) === frameOf(later) &&
-    targetTables(later).every((table) => named.includes(table))
+    writtenTables(later).every((table) => named.includes(table))
   );
 };

@@ -7,8 +7,9 @@ import {
 } from '@perennial/domain/availability/rules';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { type MonitorRow, partKey, partsFrom } from '@perennial/store/availability/row';
-import type { Collections, Rows } from '@perennial/store/core/collections';
+import type { Collections } from '@perennial/store/core/collections';
 import type { StoreContext } from '@perennial/store/core/context';
+import type { Rows } from '@perennial/store/core/rows';
 import type { Session } from '@perennial/store/core/transaction';
 import type { mongo } from 'mongoose';
 import { monitorKey } from '../rules/schedule.ts';

@@ -1,6 +1,7 @@
 /** Finds the tickets and files that retention must keep. Rows are searched as text, so a new field is covered too. */
 import { recordLayouts } from '@perennial/domain/generated/features';
-import type { Collections, Rows } from '@perennial/store/core/collections';
+import type { Collections } from '@perennial/store/core/collections';
+import type { Rows } from '@perennial/store/core/rows';
 import type { mongo } from 'mongoose';
 
 type Name = keyof Rows;

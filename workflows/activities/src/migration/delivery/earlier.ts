@@ -10,9 +10,9 @@ import {
 import type { DeliveryFacts, PlanFacts } from '@perennial/domain/migration/check/rules';
 import { explained } from '@perennial/domain/migration/message';
 import { plansWriting } from '@perennial/domain/migration/plan/shared-tables';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { ReplacedRows } from '@perennial/domain/migration/reconciliation/rules';
 import type { OpenTarget } from '../run-context.ts';
-import { writtenTables } from '../written-tables.ts';
 import { loadOf, numberOf, replacedLoads, withPort } from './mirror.ts';
 import { originOf, type StagedPart } from './parts.ts';
 import { refusedSmokeChecks } from './smoke.ts';

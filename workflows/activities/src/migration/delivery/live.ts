@@ -8,9 +8,9 @@ import { qualified } from '@perennial/connectors/database/postgres/identifier';
 import { textRows } from '@perennial/connectors/database/postgres/session';
 import type { StepResult } from '@perennial/definitions/migration/activities';
 import { explained } from '@perennial/domain/migration/message';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { OpenTarget } from '../run-context.ts';
 import { passed, stopped } from '../step-result.ts';
-import { writtenTables } from '../written-tables.ts';
 import { resultOf } from './checks.ts';
 import { numberOf, replacedLoads, tablesFor } from './mirror.ts';
 

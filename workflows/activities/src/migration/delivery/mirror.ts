@@ -18,9 +18,9 @@ import { withRemedy } from '@perennial/domain/input/advice';
 import { deliverySettingFindings } from '@perennial/domain/migration/check/delivery';
 import { targetLookupsOf } from '@perennial/domain/migration/expression/lookup';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import type { OpenTarget, Session } from '../run-context.ts';
-import { writtenTables } from '../written-tables.ts';
 
 type Mirrored = Pick<OpenTarget, 'plan' | 'run' | 'resolve' | 'target' | 'staging'>;
 

@@ -8,8 +8,8 @@ import type { Shared } from '@perennial/connectors/database/ports';
 import { columnOf, tableOf } from '@perennial/domain/migration/check/find';
 import { newIdOf } from '@perennial/domain/migration/expression/ids';
 import { defaultWriterOf, isShared, plansWriting } from '@perennial/domain/migration/plan/shared-tables';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { OpenRun, OpenTarget } from '../run-context.ts';
-import { writtenTables } from '../written-tables.ts';
 
 /** Call it before the first row is copied. Idempotent. */
 export const prepareMapping = async (open: OpenRun): Promise<void> => {

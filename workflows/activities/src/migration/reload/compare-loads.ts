@@ -14,11 +14,11 @@ import { tableOf } from '@perennial/domain/migration/check/find';
 import { evidenceOf } from '@perennial/domain/migration/message';
 import type { ColumnPlan, Plan } from '@perennial/domain/migration/plan/rules';
 import { plansWriting } from '@perennial/domain/migration/plan/shared-tables';
+import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { ReplacedRows } from '@perennial/domain/migration/reconciliation/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { checkId } from '@perennial/domain/migration/verdict/rules';
 import type { OpenRun } from '../run-context.ts';
-import { writtenTables } from '../written-tables.ts';
 import { numberOf, otherLoads, replacedLoads } from './earlier-loads.ts';
 
 const columnsInto = (plan: Plan, table: string): ColumnPlan[] =>

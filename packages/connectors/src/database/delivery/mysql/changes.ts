@@ -60,11 +60,12 @@ const push = async (session: Session, run: string, { number, removed, added }: P
     const delivery = deliveries.find((one) => one.table === table);
     if (delivery) await deleteRows(session, delivery, keys);
   }
+  const described = new Map<string, ReturnType<typeof readTables>>();
   for await (const { table: name, entry, rows } of added) {
     const delivery = deliveries.find((one) => one.table === name && one.entry === entry);
     if (!delivery) throw new CodedError(explained('deliver.outOfStep', {}));
-    const table = tableNamed((await readTables(session, [name])).tables, name);
-    const into = { session, table, layout: delivery, isScattered: true };
+    const { tables } = await described.getOrInsertComputed(name, () => readTables(session, [name]));
+    const into = { session, table: tableNamed(tables, name), layout: delivery, isScattered: true };
     const { stored, problems } = await insertBatch(into, {
       rows,
       sql: insertSql(delivery, rows, session.offsetMinutes),

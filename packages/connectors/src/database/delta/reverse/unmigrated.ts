@@ -1,6 +1,7 @@
 /** Digests of what the new system holds outside the migrated tables and columns, which is not copied back. */
 import type pg from 'pg';
 import { hasLedgerTable } from '../../ledger/has-table.ts';
+import { isOwnObject } from '../../own-objects.ts';
 import { ident, nameSql, placeOf, qualified } from '../../postgres/identifier.ts';
 import { textRows } from '../../postgres/session.ts';
 
@@ -23,7 +24,7 @@ export const unmigratedDigests = async (catalog: Catalog, migrated: Migrated): P
   const writtenColumns = new Map(migrated);
   const digests: Digests = [];
   for (const [table, columns] of Map.groupBy(catalog.columns, (one) => one.table)) {
-    if (/(^|\.)perennial_/.test(table)) continue;
+    if (isOwnObject(table)) continue;
     const written = writtenColumns.get(table);
     const parts = written
       ? columns.flatMap(({ column, entered }) =>
