@@ -70,6 +70,7 @@ import { type AnyRecordTypes, type RepositoriesOf, recordRepositories } from './
 import { registerRepository } from './register/repository.ts';
 import { artefactRepository } from './release/artefacts.ts';
 import { releaseRepository } from './release/repository.ts';
+import { replyDraftRepository } from './reply-draft/repository.ts';
 import { reportRepository } from './report/repository.ts';
 import { runRepository } from './run/repository.ts';
 import { searchRepository } from './search/repository.ts';
@@ -215,6 +216,7 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     collectorRuns: guarded(collectorRunRepository(context)),
     diagnoses: guarded(diagnosisRepository(context)),
     searchMisses: guarded(searchMissRepository(context)),
+    replyDrafts: guarded(replyDraftRepository(context)),
     sourceUploads: guarded(sourceUploadRepository(context)),
     artefacts: guarded(artefactRepository(context)),
     releases: guarded(releaseRepository(context)),

@@ -59,6 +59,7 @@ import type { QueueRepository } from './queue/repository.ts';
 import type { RecalculationRepository } from './recalculation/port.ts';
 import type { RegisterRepository } from './register/port.ts';
 import type { ArtefactRepository, ReleaseRepository } from './release/port.ts';
+import type { ReplyDraftRepository } from './reply-draft/repository.ts';
 import type { ReportRepository } from './report/port.ts';
 import type { RunRepository } from './run/port.ts';
 import type { SearchRepository } from './search/port.ts';
@@ -202,6 +203,7 @@ export interface PlatformStore {
   diagnoses: DiagnosisRepository;
   collectorRuns: CollectorRunRepository;
   searchMisses: SearchMissRepository;
+  replyDrafts: ReplyDraftRepository;
   sourceUploads: SourceUploadRepository;
   artefacts: ArtefactRepository;
   releases: ReleaseRepository;

@@ -16,7 +16,7 @@ const additions = `
   loss outside-work renewal
   regulations remote-sessions request-types roles samples saved-replies saved-views security-incidents
   security-reviews surveys swaps ticket-rules tickets training-sessions updates upgrades visits
-  account-items held-trainings papers people`;
+  account-items held-trainings papers people reply-drafts`;
 
 /** The same for previews, and for commands that the record's state allows or refuses. None writes back a form. */
 const commands = `

@@ -30,7 +30,7 @@ import {
 const line = (max: number) => z.string().trim().min(1).max(max);
 const text = (max: number) => z.string().trim().min(1).max(max);
 /** Non-empty free text. */
-const statement = text(8000);
+export const statement = text(8000);
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/, rule('attachment.hashFormat'));
 const instant = z.iso
   .datetime({ offset: true, ...rule('input.timestamp') })

@@ -34,6 +34,7 @@ const expiring = [
   'diagnoses',
   'inbound',
   'invariantRows',
+  'replyDrafts',
   'searchMisses',
 ];
 const mails: Record<string, { ticket: string; hash: string }> = {};

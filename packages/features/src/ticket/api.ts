@@ -11,6 +11,7 @@ import { exportTableRoute } from './api/export-table.ts';
 import { listRoute } from './api/list.ts';
 import { openRoute } from './api/open.ts';
 import { refileRoute } from './api/refile.ts';
+import { replyDraftRoutes } from './api/reply-drafts.ts';
 import { showRoute } from './api/show.ts';
 import { timelineRoute } from './api/timeline.ts';
 import { ticketLinkRoutes } from './link/routes.ts';
@@ -30,5 +31,6 @@ export const routes: Routes[] = [
   contextRoutes,
   bulkRoutes,
   applyReplyRoute,
+  replyDraftRoutes,
   exportTableRoute,
 ];

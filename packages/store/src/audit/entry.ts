@@ -1,9 +1,8 @@
 import type { AuditEvent, Change } from '@perennial/domain/audit/rules';
-import type { Actor } from '@perennial/domain/scope/rules';
 import { hashOf } from '../core/hash.ts';
 
 /** The actor and request. Requests before sign-in have no scope and act as the account concerned. */
-export type Cause = { tenant: string; actor: Pick<Actor, 'id' | 'kind'>; requestId: string };
+export type Cause = { tenant: string; actor: AuditEvent['actor']; requestId: string };
 
 export type Noted = {
   type: string;

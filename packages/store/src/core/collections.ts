@@ -59,6 +59,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   articleVotes: db.collection('articleVotes'),
   ledgerEntries: db.collection('ledgerEntries'),
   inboxMarks: db.collection('inboxMarks'),
+  replyDrafts: db.collection('replyDrafts'),
   searchMisses: db.collection('searchMisses'),
   sourceUploads: db.collection('sourceUploads'),
   artefacts: db.collection('artefacts'),

@@ -50,6 +50,7 @@ export const purgedCollections = [
   'invariantRows',
   'monitorResults',
   'monitorRollUps',
+  'replyDrafts',
   'searchMisses',
 ] as const satisfies (keyof Rows)[];
 
@@ -182,6 +183,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   articleVotes: [[{ tenant: 1, no: 1 }]],
   ledgerEntries: [[{ tenant: 1, customer: 1, 'entry.seq': 1 }]],
   inboxMarks: [[{ tenant: 1, person: 1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  replyDrafts: [[{ tenant: 1, no: 1 }], expiring],
   searchMisses: [[{ tenant: 1, by: 1, at: -1 }], expiring],
   artefacts: [],
   sourceUploads: [[{ tenant: 1, _id: 1 }]],
@@ -273,7 +275,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   importedTickets: [[{ tenant: 1, 'import.id': 1, no: 1 }]],
   searchIndexes: [],
   searchSegments: [[{ tenant: 1, rev: 1 }]],
-  searchArticles: [[{ tenant: 1 }]],
+  searchArticles: [[{ tenant: 1, tickets: 1 }]],
   referenceVersions: [],
   logs: [],
   tiles: [[{ tenant: 1, index: 1 }]],

@@ -65,6 +65,7 @@ import type { RecordRow } from '../record/row.ts';
 import type { VersionRow } from '../reference/version.ts';
 import type { ArtefactUpload } from '../release/port.ts';
 import type { ReleaseRow } from '../release/row.ts';
+import type { ReplyDraftRow } from '../reply-draft/row.ts';
 import type { RunItemRow, RunRow } from '../run/row.ts';
 import type { SearchArticleRow, SearchIndexRow, SearchSegmentRow } from '../search/row.ts';
 import type { SecurityEventRow } from '../security-event/row.ts';
@@ -138,6 +139,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
     };
     /** `{tenant}/{customer}/{seq}`. Only ever appended to. */
     ledgerEntries: { _id: string; tenant: string; customer: string; entry: LedgerEntry };
+    replyDrafts: ReplyDraftRow;
     /** `{tenant}/{person}/{key}`: a snoozed or dismissed item of the inbox. */
     inboxMarks: {
       _id: string;

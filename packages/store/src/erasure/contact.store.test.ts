@@ -108,6 +108,17 @@ test('a contact is erased by the id in her customer’s list, with her messages 
   expect((await store.erasures.person(adm, 'T-1')).id).toBe(id);
 });
 
+test('her details are erased from a draft reply, like those in any other text', async () => {
+  const { store, erase, tickAll, listed, found } = await openWorld();
+  const { record } = await store.tickets.get(adm, 'T-1');
+  await store.replyDrafts.save(adm, record, `${name}您好，我们将致电 ${mobile}`);
+  await tickAll(await erase((await listed())[0].id));
+  expect(await found(name, mobile)).toEqual([]);
+  expect(await store.replyDrafts.list(adm, 'T-1')).toMatchObject([
+    { text: expect.stringContaining('我们将致电') },
+  ]);
+});
+
 test('a contact or a requester without any address is erased too', async () => {
   const { erase, listed, requester } = await openWorld();
   await erase((await listed())[1].id);

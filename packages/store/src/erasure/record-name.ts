@@ -16,6 +16,7 @@ const types: Record<string, string> = {
   archive: 'ticket',
   events: 'ticket',
   jobs: 'ticket',
+  replyDrafts: 'ticket',
   articles: 'article',
   revisions: 'article',
   searchArticles: 'article',

@@ -84,6 +84,7 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   collectorOutputs: texts,
   ledgerEntries: ids,
   inboxMarks: ids,
+  replyDrafts: texts,
   searchMisses: ofSearchMiss,
   artefacts: ids,
   sourceUploads: { none: 'bytes are not searched; the purge deletes an upload after its last run' },

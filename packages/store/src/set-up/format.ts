@@ -21,7 +21,7 @@ import { readStoreInfo } from './store-info.ts';
  * 10: indexes ratings, due starts, and refiled tickets, whose breaches earn no credits.
  * 11: has the settings of older vendors and ticket rules, which no longer equal the schemas' defaults. Every customer has
  *     a ledger, and every payment an allocation. `starts`, `notices` and `searchQueue` are part of `jobs`, and reference data
- *     has a version.
+ *     has a version. Has draft replies.
  */
 export const storeFormat = 11;
 

@@ -14,6 +14,7 @@ import { changesUse, followAll } from '../entitlement/settle.ts';
 import { recordCommands } from '../flow/applied-commands.ts';
 import { requireContiguous, requireSameRecord, requireStored, withLaterRevision } from '../flow/conflicts.ts';
 import type { TicketFlush } from '../ports.ts';
+import { removeSentDrafts } from '../reply-draft/remove-sent.ts';
 import { startKey } from '../start/row.ts';
 import { entriesOf, streamOf } from './audit-entry.ts';
 import { type Plan, planEffects, writeEffects } from './effects.ts';
@@ -192,6 +193,7 @@ const writeAll = (
       );
       await appendAudit(rows, session, entries, heads);
       await appendAudit(rows, session, await followContract(store, session, done, deps));
+      await removeSentDrafts(store, session, done);
     }
     const recoveryRows = flushes.flatMap(({ recoveryRow }) => (recoveryRow ? startKey(recoveryRow) : []));
     if (recoveryRows.length > 0) await rows.jobs.deleteMany({ _id: { $in: recoveryRows } }, { session });

@@ -34,6 +34,15 @@ const mentions: Source = async (query) => {
   }));
 };
 
+const replyDrafts: Source = async (query) =>
+  (await query.store.inboxReads.replyDrafts(query)).map(({ id, owner, no, title, customer }) => ({
+    ...platformEntry('reply-draft', { no, title, customer }, query.locale),
+    action: 'review',
+    permission: 'command:updates',
+    owner,
+    part: id,
+  }));
+
 const approvals: Source = async (query) => {
   const {
     store,
@@ -204,6 +213,7 @@ const forEverybody: [Action, Source][] = [
 
 const forStaff: [Action, Source][] = [
   ['ticket.read', mentions],
+  ['command:updates', replyDrafts],
   ['migration.read', runs('migration')],
   ['upgrade.read', runs('upgrade')],
   ['change.read', changes],

@@ -13,6 +13,7 @@ import type { StoreContext } from '@perennial/store/core/context';
 import { atOwnSites } from '@perennial/store/core/reach';
 import { readTicketStaff } from '@perennial/store/register/ticket-staff';
 import { notOfMisfiled, ofSiteContact } from '@perennial/store/ticket/readers';
+import { ticketKey } from '@perennial/store/ticket/row';
 import type { Head } from '../../lookup/queries/platform-entry.ts';
 import type { Contact } from '../rules.ts';
 import { lastMessageReader } from './last-messages.ts';
@@ -136,6 +137,22 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
         customer,
         title: oneLine(String(event.data.text || no), 120),
       }));
+  },
+
+  /** Of open tickets. A draft is for its author, or for the ticket's assignee if a key without a person saved it. */
+  async replyDrafts(query: Query): Promise<(Head & { id: string; owner: string | undefined })[]> {
+    const drafts = await rows.replyDrafts.find(within(query), { projection: { 'draft.text': 0 } }).toArray();
+    if (drafts.length === 0) return [];
+    const ids = drafts.map(({ tenant, no }) => ticketKey(tenant, no));
+    const tickets = await rows.tickets
+      .find({ _id: { $in: ids }, state: { $in: [...openStates] } })
+      .project<Head & { assignee?: string }>(fields('assignee'))
+      .toArray();
+    const byNumber = new Map(tickets.map((ticket) => [ticket.no, ticket]));
+    return drafts.flatMap(({ no, draft: { id, by } }) => {
+      const ticket = byNumber.get(no);
+      return ticket ? { ...ticket, id, owner: by.kind === 'person' ? by.id : ticket.assignee } : [];
+    });
   },
 
   migrations: (query: Query): Promise<RunHead[]> =>

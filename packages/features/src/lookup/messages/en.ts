@@ -8,6 +8,7 @@ export const texts = {
   'ticket': 'Ticket',
   'approval': 'Signature',
   'mention': 'Mention',
+  'reply-draft': 'Draft reply',
   'message': 'Message',
   'article': 'Article',
   'migration': 'Migration',

@@ -11,6 +11,7 @@ export const texts = {
   'ticket': '工单',
   'approval': '签署',
   'mention': '提到我',
+  'reply-draft': '回复草稿',
   'message': '来信',
   'article': '文章',
   'migration': '迁移',

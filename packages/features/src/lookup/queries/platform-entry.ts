@@ -16,6 +16,7 @@ const pages: Record<PlatformKind, string> = {
   ticket: '/tickets/*',
   approval: '/approvals/*',
   mention: '/tickets/*',
+  'reply-draft': '/tickets/*',
   message: '/triage?message=*',
   article: '/knowledge/*',
   migration: '/migrations/*',

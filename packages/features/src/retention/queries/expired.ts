@@ -22,6 +22,7 @@ export const kindOf = {
   diagnoses: 'diagnoses',
   inbound: 'inboundMessages',
   invariantRows: 'invariantRows',
+  replyDrafts: 'replyDrafts',
   searchMisses: 'searches',
 } as const;
 

@@ -43,6 +43,17 @@ export const tenancyRows: TenancyRow[] = [
     bohai: [403],
     other: [404],
   })),
+  ...[
+    ['GET', '', undefined],
+    ['POST', '', { body: { text: 'from us' } }],
+    ['POST', '/remove', { body: { id: '00000000-0000-4000-8000-000000000000' } }],
+  ].map(([method, end, call]) => ({
+    route: `${method} /v1/tickets/:no/reply-drafts${end}`,
+    path: ({ no }) => `/v1/tickets/${no}/reply-drafts${end}`,
+    call,
+    bohai: [403],
+    other: [404],
+  })),
   { route: 'GET /v1/ticket-guesses', path: () => '/v1/ticket-guesses', bohai: [403], other: [200] },
   {
     route: 'GET /v1/ticket-level',
@@ -75,6 +86,8 @@ export const reasons = {
   'POST /v1/tickets/:no/deliveries/dismiss': {
     none: 'the ticket’s timeline records who passed the message on',
   },
+  'POST /v1/tickets/:no/reply-drafts': { none: 'a draft is no part of the ticket' },
+  'POST /v1/tickets/:no/reply-drafts/remove': { none: 'a draft is no part of the ticket' },
   'POST /v1/tickets/:no/refile': { none: 'the cancellation states a fixed reason' },
   'POST /v1/tickets/:no/actions': { none: 'it only sends ordinary ticket commands' },
   'POST /v1/tickets/:no/actions/preview': { none: 'it changes nothing' },

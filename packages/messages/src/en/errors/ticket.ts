@@ -1,6 +1,8 @@
 export const ticket = {
   'ticket.notStored': 'Workflow {workflowId} accepted the command, but its ticket is missing from the store.',
   'ticket.numberFormat': 'Use a ticket number, such as T-1001.',
+  'ticket.endedForDraft':
+    'Ticket {no} has ended, so a reply cannot be sent. Reopen it before you save a draft.',
   'ticket.notFound': 'Ticket {no} does not exist.',
   'ticket.planOnlyAcknowledges': 'An acknowledgement is not a plan. Describe how you will solve the problem.',
   'ticket.planTooShort': 'The plan is too short. Describe how you will solve the problem.',

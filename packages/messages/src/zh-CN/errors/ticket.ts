@@ -4,6 +4,7 @@ import type { Translation } from '../../translate.ts';
 export const ticket = {
   'ticket.notStored': '工作流 {workflowId} 已接受操作，但数据库中没有对应的工单。',
   'ticket.numberFormat': '请填写工单编号，例如 T-1001。',
+  'ticket.endedForDraft': '工单 {no} 已结束，无法再回复。请先重新打开工单，再保存草稿。',
   'ticket.notFound': '工单 {no} 不存在。',
   'ticket.planOnlyAcknowledges': '仅表示“已收到”不算处理方案，请说明解决思路。',
   'ticket.planTooShort': '处理方案过于简短，请说明解决思路。',

@@ -40,6 +40,16 @@ export const deliveriesQuery = (no: string, updatedAt: string) =>
         : false,
   });
 
+/** Saving a draft is no event of the ticket, and usually happens while another window has the focus. */
+export const replyDraftsQuery = (no: string) =>
+  queryOptions({
+    queryKey: [...keyOf(no), 'reply-drafts'],
+    queryFn: ({ signal }) =>
+      api.get('/v1/tickets/{no}/reply-drafts', { params: { no }, headers: background, signal }),
+    staleTime: 0,
+    refetchInterval: 10_000,
+  });
+
 export const explanationQuery = (no: string, clock: string) =>
   queryOptions({
     queryKey: [...keyOf(no), 'explanation', clock],

@@ -1,7 +1,7 @@
 /** Writes a reply, an internal note or, for the requester, a message. */
 
 import { Alert, Button, CloseButton, Group, SegmentedControl, Text } from '@mantine/core';
-import type { SavedReply } from '@perennial/client/client';
+import type { ReplyDraft, SavedReply } from '@perennial/client/client';
 import { isRule } from '@perennial/domain/scope/rules';
 import { isWriting } from '@perennial/domain/ticket/message/rules';
 import type { ReplyOutcome } from '@perennial/domain/ticket/rules';
@@ -26,6 +26,7 @@ import { replyAudience } from './audience.ts';
 import classes from './composer.module.css';
 import { mentionsIn } from './mentions.ts';
 import { MessageInput } from './message-input.tsx';
+import { ReplyDrafts, useRemoveReplyDraft } from './reply-drafts.tsx';
 import { ReplyPicker } from './reply-picker.tsx';
 import { ResponseOffer } from './response-offer.tsx';
 import { isBlank, isSentAs, useDraft } from './use-draft.ts';
@@ -51,12 +52,20 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
     (event) => event.seq > seenSeq && event.actor.id !== me.id && !isRule(event.actor) && isWriting(event),
   );
   const isOvertaken = isAgent && !isBlank(draft) && unseen.length > 0;
+  const used = text.trim() === '' ? [] : (draft.used ?? []);
+  const removal = useRemoveReplyDraft(ticket.no);
+  // The server itself removes only a draft that is sent word for word.
+  const removeUsed = (): void => {
+    for (const id of used) removal.mutate({ id, outcome: isNote ? 'discarded' : 'sent' });
+  };
   // A reload may come between the server's receipt of the message and its response.
   const isSent =
     !isPending &&
     events.some((event) => event.seq > seenSeq && event.actor.id === me.id && isSentAs(draft, event));
   useEffect(() => {
-    if (isSent) edit(() => ({ text: '', picked: [], macro: undefined, files: [] }));
+    if (!isSent) return;
+    removeUsed();
+    edit(() => ({ text: '', picked: [], macro: undefined, files: [] }));
   });
   const isComplete = mayWrite && !isBlank(draft) && uploads.pending === 0;
 
@@ -101,13 +110,15 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
     const outgoing = { text: shown, isNote, at: new Date().toISOString(), afterSeq: lastSeq };
     // Not `mutate`'s callback, which is dropped if the user leaves the page meanwhile. A failure is shown from `error`.
     mutateAsync({ ...requests[mode], key, outgoing }).then(
-      () =>
+      () => {
+        removeUsed();
         edit((now) => ({
           text: '',
           picked: [],
           macro: undefined,
           files: now.files.filter((file) => !files.some((sent) => sent.sha256 === file.sha256)),
-        })),
+        }));
+      },
       () => input.current?.focus(),
     );
   };
@@ -118,11 +129,26 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
     edit(() => ({ text: area.value, ...(hasActions(saved) && { macro: saved.no }) }));
     area.focus();
   };
+  const append = (saved: ReplyDraft): void => {
+    edit((old) => ({
+      text: [old.text.trimEnd(), saved.text].filter(Boolean).join('\n\n'),
+      isNote: false,
+      used: [...used, saved.id],
+      // The agent is warned of what was written after the draft.
+      seenSeq: Math.min(old.seenSeq, saved.seq),
+    }));
+    input.current?.focus();
+  };
+  // Adding a draft to a note would turn the note into a reply.
+  const takesDraft = mayWrite && !isPending && (!isNote || isBlank(draft));
 
   // A draft stays readable after somebody else has closed the ticket.
   if (!mayWrite && isBlank(draft)) return null;
   return (
     <section aria-label={t('composer.title')}>
+      {isAgent ? (
+        <ReplyDrafts no={ticket.no} used={used} removal={removal} onUse={takesDraft ? append : undefined} />
+      ) : null}
       {isOvertaken ? (
         <Alert color="orange" bg={noticeBackground} py={6} px="sm" mb="xs">
           <Group justify="space-between" gap="xs">
@@ -202,7 +228,10 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
             ticket={ticket}
             events={events}
             text={text}
-            onSent={() => edit(() => ({ text: '', picked: [] }))}
+            onSent={() => {
+              removeUsed();
+              edit(() => ({ text: '', picked: [] }));
+            }}
           />
         ) : null}
         <Group gap={2}>

@@ -11,6 +11,8 @@ export type Draft = {
   picked: string[];
   /** The saved reply whose actions run when the reply is sent. */
   macro?: string | undefined;
+  /** The ids of the server's draft replies that the text began with. They are removed once it is sent. */
+  used?: string[] | undefined;
   /** The last event that was on the page when the writing began. */
   seenSeq: number;
   /** The idempotency key. A retry reuses it, even after a reload; an edit makes a new one. */
@@ -35,7 +37,8 @@ export const useDraft = (no: string, lastSeq: number) => {
   const edit = (change: (draft: Draft) => Partial<Draft>): void =>
     update((before = blank) => {
       const seenSeq = isBlank(before) ? lastSeq : before.seenSeq;
-      const after = { ...before, seenSeq, ...change(before), key: crypto.randomUUID() };
+      const begun = { ...before, seenSeq, used: before.text.trim() === '' ? undefined : before.used };
+      const after = { ...begun, ...change(begun), key: crypto.randomUUID() };
       return after.text === '' && after.files.length === 0 && !after.isNote ? undefined : after;
     });
   return [stored ?? blank, edit] as const;

@@ -1,0 +1,47 @@
+/** Draft replies, one for each ticket and author. They are for staff only, so callers check that permission first. */
+import { randomUUID } from 'node:crypto';
+import { dayMs } from '@perennial/domain/calendar/dates';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { appendAudit } from '../audit/append.ts';
+import type { StoreContext } from '../core/context.ts';
+import { draftEntry, type ReplyDraft, type ReplyDraftRow } from './row.ts';
+
+export const replyDraftDays = 30;
+
+export interface ReplyDraftRepository {
+  /** Oldest first. */
+  list(scope: Scope, no: string): Promise<ReplyDraft[]>;
+  /** Replaces the caller's earlier draft for this ticket. A repeat changes nothing. */
+  save(scope: Scope, ticket: TicketRecord, text: string): Promise<ReplyDraft>;
+  /** Does nothing if the draft is gone or was replaced. */
+  remove(scope: Scope, no: string, id: string, outcome: 'sent' | 'discarded'): Promise<void>;
+}
+
+export const replyDraftRepository = ({ rows, transact, now }: StoreContext): ReplyDraftRepository => ({
+  async list({ tenant }, no) {
+    const found = await rows.replyDrafts.find({ tenant, no }).toArray();
+    return found.map(({ draft }) => draft).toSorted((a, b) => a.savedAt - b.savedAt);
+  },
+  save: (scope, { no, customer, seq }, text) =>
+    transact(async (session) => {
+      const { tenant, actor } = scope;
+      const _id = `${tenant}/${no}/${actor.id}`;
+      const old = await rows.replyDrafts.findOne({ _id }, { session });
+      if (old?.draft.text === text && old.draft.seq === seq) return old.draft;
+      const savedAt = now();
+      const draft = { id: randomUUID(), text, by: { id: actor.id, kind: actor.kind }, seq, savedAt };
+      const expiresAt = new Date(savedAt + replyDraftDays * dayMs);
+      const row: ReplyDraftRow = { _id, tenant, customer, no, draft, expiresAt };
+      await rows.replyDrafts.replaceOne({ _id }, row, { upsert: true, session });
+      await appendAudit(rows, session, [draftEntry(scope, row, 'saved', savedAt)]);
+      return draft;
+    }),
+  remove: (scope, no, id, outcome) =>
+    transact(async (session) => {
+      const row = await rows.replyDrafts.findOne({ 'tenant': scope.tenant, no, 'draft.id': id }, { session });
+      if (!row) return;
+      await rows.replyDrafts.deleteOne({ _id: row._id }, { session });
+      await appendAudit(rows, session, [draftEntry(scope, row, outcome, now())]);
+    }),
+});
