@@ -47,6 +47,18 @@ const setRateHeaders = (headers: Headers, { name, rate }: Limiter, { left, reset
   headers.set('RateLimit', `"${name}";r=${left};t=${resetS}`);
 };
 
+/** For a key that only the handler knows. The check throws DomainError `limit.rate`. */
+export const rateCheck = (name: string, rate: Rate): ((key: string) => Promise<void>) => {
+  const limiter = limiterOf(name, rate);
+  return async (key) => {
+    const { over, resetS: wait } = await limiter.take(key);
+    if (over)
+      throw new DomainError('limit.rate', msg('request.rateLimited', { ...rate, wait }), {
+        retryAfterS: wait,
+      });
+  };
+};
+
 const refusal = (limiter: Limiter, budget: Budget, c: Context<AppEnv>): Response => {
   const { points, seconds } = limiter.rate;
   const error = new DomainError(

@@ -289,7 +289,7 @@ test('what is open to everybody says why, and is nothing under /v1', () => {
   expect(open.map(({ path }) => path).sort()).toEqual(
     [
       '/agents/:tenant/:id/messages',
-      ...['chat', 'frame', 'messages', 'session', 'widget.js'].map(
+      ...['chat', 'frame', 'messages', 'session', 'widget-pictures', 'widget.js'].map(
         (name) => `/hooks/widget/:tenant/:id/${name}`,
       ),
       '/hooks/wecom-domain/:file',

@@ -72,7 +72,7 @@ export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOption
       ...planPaths,
     ],
     largeBytes: attachmentBytes,
-    selfLimitedPaths: [inboundEmailPath, '/link-form'],
+    selfLimitedPaths: [inboundEmailPath, '/link-form', '/widget-pictures'],
     onRefused,
   });
   provideVersions(app, (scope, record) => store.audit.etag(scope, record));

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { choose, openDialog, press, typeInto } from '../browser/keyboard.ts';
 import { barriersOn, overflowOf } from '../browser/look-over.ts';
@@ -15,6 +15,22 @@ const button = (page: Pick<Page, 'getByRole'>, name: string) =>
 
 const expectUsable = async (page: Page): Promise<void> =>
   expect([await barriersOn(page), await overflowOf(page)]).toEqual([[], 0]);
+
+/** Pastes or drops a file as the browser does. Without `content`, it is a PNG. */
+const give = (target: Locator, how: 'paste' | 'drop', name: string, type = 'image/png', content?: string) =>
+  target.evaluate(
+    async (element, file) => {
+      const canvas = new OffscreenCanvas(320, 200);
+      canvas.getContext('2d')?.fillRect(20, 20, 120, 10 * file.name.length);
+      const data = new DataTransfer();
+      data.items.add(new File([file.content ?? (await canvas.convertToBlob())], file.name, file));
+      const init = { bubbles: true, cancelable: true, clipboardData: data, dataTransfer: data };
+      element.dispatchEvent(
+        file.how === 'paste' ? new ClipboardEvent('paste', init) : new DragEvent('drop', init),
+      );
+    },
+    { how, name, type, content },
+  );
 
 export const supportJourneys = (its: Its): void => {
   test('in the portal’s chat a customer gets an article, opens a ticket, and asks for its status', async () => {
@@ -32,6 +48,10 @@ export const supportJourneys = (its: Its): void => {
     await press(page, button(page, 'Open a ticket'));
     await press(page, button(page, 'Acme 苏州仓库'));
     await button(page, 'One module is blocked').waitFor();
+    await give(page.getByRole('textbox', { name: 'Message' }), 'paste', 'ledger.png');
+    await button(page, 'Remove ledger.png').waitFor();
+    await press(page, button(page, 'Send'));
+    await log.getByText('I will attach the file to the ticket.').waitFor();
     const no = numberIn(await say('3', /I have opened ticket/));
     expect(await ticket(no)).toMatchObject({
       channel: 'chatbot',
@@ -39,6 +59,7 @@ export const supportJourneys = (its: Its): void => {
       module: 'finance',
       level: 'P2',
     });
+    expect(Object.values((await ticket(no))?.attachmentNames ?? {})).toEqual(['ledger.png']);
     await press(page, button(page, 'My tickets'));
     await log.getByText(new RegExp(`^${no} .*P2`)).waitFor();
     await expectUsable(page);
@@ -78,7 +99,25 @@ export const supportJourneys = (its: Its): void => {
       return frame.getByText(answer).last().textContent();
     };
     await frame.getByText(/automated assistant\. Ask/).waitFor();
-    const no = numberIn(await say('The system is down', /emergency ticket/));
+    const box = frame.getByRole('textbox');
+    await box.fill('The system is down');
+    await give(box, 'paste', 'image.png');
+    await give(box, 'drop', 'log.txt', 'text/plain', 'a log');
+    await frame.getByText(/^log\.txt — Only PNG/).waitFor();
+    // Only the server can tell that this is no picture.
+    await frame
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'fake.png', mimeType: 'image/png', buffer: Buffer.from('text') });
+    await box.press('Enter');
+    await frame.getByText(/^fake\.png — Only PNG/).waitFor();
+    await expect.poll(() => box.inputValue()).toBe('The system is down');
+    await button(frame, 'Remove fake.png').click();
+    await give(box, 'drop', '报错 2.png');
+    expect(await barriersOn(page.frames()[1] as unknown as Page)).toEqual([]);
+    await box.press('Enter');
+    const no = numberIn(await frame.getByText(/emergency ticket/).textContent());
+    expect(Object.values((await ticket(no))?.attachmentNames ?? {})).toEqual(['image.png', '报错 2.png']);
+    await expect.poll(() => frame.getByRole('listitem').count()).toBe(0);
     expect(await ticket(no)).toMatchObject({
       level: 'P1',
       site: 'acme-shanghai',

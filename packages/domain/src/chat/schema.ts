@@ -3,17 +3,30 @@ import { closed } from '../input/closed.ts';
 import { rule } from '../input/rule.ts';
 import { text } from '../record/schema.ts';
 import { withoutControls } from '../text/rules.ts';
-import { type ChatInput, chatLimits } from './rules.ts';
+import { maxAttachments } from '../ticket/message/rules.ts';
+import { chatLimits } from './rules.ts';
+
+const attachment = closed({
+  sha256: z.string().regex(/^[0-9a-f]{64}$/, rule('attachment.hashFormat')),
+  name: text(200).transform(withoutControls),
+});
 
 export const chatMessage = closed({
-  text: text(chatLimits.characters).optional(),
+  text: text(chatLimits.characters).transform(withoutControls).optional(),
+  attachments: z
+    .array(attachment)
+    .min(1)
+    .max(maxAttachments)
+    .optional()
+    .describe('Uploaded files, with or without `text`'),
   choice: text(120).optional().describe('The id of one of the chat’s `choices`'),
-})
-  .refine((body) => (body.text === undefined) !== (body.choice === undefined), {
+}).refine(
+  ({ text, attachments, choice }) => ((text ?? attachments) === undefined) !== (choice === undefined),
+  {
     path: ['text'],
     ...rule('chat.textOrChoice'),
-  })
-  .transform(({ text = '', choice }): ChatInput => (choice ? { choice } : { text: withoutControls(text) }));
+  },
+);
 
 const optional = <S extends z.ZodType>(schema: S) =>
   z.preprocess((value) => (value === null || value === '' ? undefined : value), schema.optional());

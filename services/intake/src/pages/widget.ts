@@ -7,6 +7,7 @@ import type { Routes } from '@perennial/features/api-deps';
 import type { Chat } from '@perennial/features/chat/actions/chat';
 import { chatView, postMessage } from '@perennial/features/chat/api/view';
 import { sessionGate } from '@perennial/features/chat/api/widget-key';
+import { pictureLimits, pictureReceiver } from '@perennial/features/chat/api/widget-pictures';
 import { badToken, readSession, readToken, signSession } from '@perennial/features/chat/api/widget-token';
 import { msg } from '@perennial/messages/message';
 import type { AppEnv } from '@perennial/service-kit/app-env';
@@ -26,6 +27,7 @@ const frame = (origins: string[]) => html`<!doctype html>
     <title>Chat</title>
     <meta name="viewport" content="width=device-width, initial-scale=1">
     <meta name="origins" content="${origins.join(' ')}">
+    <meta name="pictures" content="${JSON.stringify(pictureLimits)}">
     <link rel="stylesheet" href="/assets/widget.css">
     <script type="module" src="/assets/widget.ts"></script>
   </head>
@@ -93,7 +95,7 @@ export const widgetRoutes: Routes = (app, deps) => {
   add('get', 'frame', async (c, { settings }) => {
     const origins = settings.origins.map((one) => new URL(one).origin);
     return c.html(await frame(origins), 200, {
-      'Content-Security-Policy': `${pagePolicy}; frame-ancestors ${origins.join(' ')}`,
+      'Content-Security-Policy': `${pagePolicy}; img-src blob:; frame-ancestors ${origins.join(' ')}`,
     });
   });
   add('post', 'session', async (c, widget) => {
@@ -109,9 +111,14 @@ export const widgetRoutes: Routes = (app, deps) => {
       claims;
     return c.json({
       session: await signSession(widget, claims, now()),
+      user: claims.sub,
       locale: /^zh/i.test(locale) ? 'zh-CN' : 'en',
     });
   });
   add('get', 'chat', async (c, widget) => c.json(await chatView(deps, await chatOf(c, widget))));
+  const receivePicture = pictureReceiver(deps);
+  add('post', 'widget-pictures', async (c, widget) =>
+    c.json(await receivePicture(c, await chatOf(c, widget)), 201),
+  );
   add('post', 'messages', async (c, widget) => c.json(await postMessage(c, deps, await chatOf(c, widget))));
 };

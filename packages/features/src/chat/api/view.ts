@@ -8,7 +8,8 @@ import { toResponse } from '@perennial/service-kit/to-response';
 import type { Context } from 'hono';
 import { z } from 'zod';
 import type { IntakeDeps } from '../../api-deps.ts';
-import type { Chat } from '../actions/chat.ts';
+import { withFiles } from '../../ticket/api/index.ts';
+import { type Chat, scopeOf } from '../actions/chat.ts';
 import { loadChat } from '../actions/load.ts';
 import { takeTurn } from '../actions/take-turn.ts';
 
@@ -59,6 +60,12 @@ export const chatView = async (deps: IntakeDeps, chat: Chat) => {
 /** Takes the request's message as a turn, and returns the chat after it. */
 export const postMessage = async (c: Context<AppEnv>, deps: IntakeDeps, chat: Chat) => {
   const key = idempotencyKey(c) ?? crypto.randomUUID();
-  await takeTurn(deps, chat, { input: await readBody(c, chatMessage), key, at: c.var.receivedAt });
+  const {
+    text = '',
+    choice,
+    attachments: files,
+  } = await withFiles(deps.store, scopeOf(chat), await readBody(c, chatMessage));
+  const input = choice ? { choice } : { text, ...(files && { files }) };
+  await takeTurn(deps, chat, { input, key, at: c.var.receivedAt });
   return chatView(deps, chat);
 };

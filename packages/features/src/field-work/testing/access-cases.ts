@@ -55,9 +55,14 @@ const own = (route, bohai) => ({
 });
 
 /** They take a signed token, not a key; `chat.flow.test.ts` tests them. */
-export const widgetRoutes = ['GET widget.js', 'GET frame', 'POST session', 'GET chat', 'POST messages'].map(
-  (route) => route.replace(' ', ' /hooks/widget/:tenant/:id/'),
-);
+export const widgetRoutes = [
+  'GET widget.js',
+  'GET frame',
+  'POST session',
+  'GET chat',
+  'POST messages',
+  'POST widget-pictures',
+].map((route) => route.replace(' ', ' /hooks/widget/:tenant/:id/'));
 
 export const tenancyRows = [
   own('GET /v1/chat', 200),

@@ -1,2 +1,3 @@
 export { checkNames } from './check-names.ts';
 export { findTicket } from './find.ts';
+export { withFiles } from './prepare.ts';

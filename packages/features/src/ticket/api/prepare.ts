@@ -16,7 +16,7 @@ export type Prepared = {
   [N in PostedCommand]: { name: N; body: CommandBodies[N]; selfAssign?: true };
 }[PostedCommand];
 
-const withFiles = async <Body extends { attachments?: AttachmentRef[] }>(
+export const withFiles = async <Body extends { attachments?: AttachmentRef[] }>(
   store: Store,
   scope: Scope,
   { attachments: refs = [], ...body }: Body,

@@ -5,7 +5,7 @@ export const widget = {
   'close': 'Close the chat',
   'log': 'Conversation',
   'message': 'Message',
-  'placeholder': 'Ask a question or describe the problem',
+  'placeholder': 'Describe the problem, or paste a screenshot',
   'send': 'Send',
   'user': 'You',
   'assistant': 'Assistant',
@@ -13,4 +13,9 @@ export const widget = {
   'automated': 'Automated assistant',
   'withPerson': 'With a person',
   'offline': 'The service desk cannot be reached. Please try again.',
+  'attach': 'Add a picture',
+  'remove': 'Remove',
+  'notPicture': 'Only PNG, JPEG, GIF and WebP pictures can be sent.',
+  'tooLarge': 'A picture can have at most {max} MB.',
+  'tooMany': 'A message can have at most {max} pictures.',
 } as const;

@@ -1,6 +1,7 @@
 /** The chat inside an ERP's frame. It keeps its session in memory: no cookie and no storage. */
 import { el } from './dom.ts';
 import { messages } from './widget-messages.ts';
+import { pictureTray } from './widget-pictures.ts';
 
 type Line = {
   id: string;
@@ -10,12 +11,14 @@ type Line = {
   articles?: { no: string; title: string; excerpt?: string; passage?: string }[];
 };
 type Chat = { lines: Line[]; choices: { id: string; label: string }[]; withPerson: boolean; ticket?: string };
+type Message = { text: string | undefined } | { choice: string };
 
 const origins = document.querySelector<HTMLMetaElement>('meta[name=origins]')?.content.split(' ') ?? [];
 const pollMs = { open: 4_000, closed: 30_000 };
 
 let locale: keyof typeof messages = navigator.language.startsWith('zh') ? 'zh-CN' : 'en';
 let session = '';
+let user = '';
 let chat: Chat | undefined;
 let isOpen = false;
 let hasUnread = false;
@@ -24,6 +27,8 @@ let version = 0;
 let isSending = false;
 /** A retry of the same message reuses its key. */
 let unsent: { body: string; key: string } | undefined;
+/** Polling must not clear the reason why a message was not sent. */
+let hasSendFailed = false;
 
 const launcher = el('button', { type: 'button', class: 'launcher' });
 const title = el('h1');
@@ -34,7 +39,8 @@ const choices = el('div', { class: 'choices' });
 const alert = el('p', { role: 'alert' });
 const input = el('textarea', { rows: '2', maxlength: '2000' });
 const submit = el('button', { type: 'submit', class: 'send' });
-const form = el('form', {}, input, submit);
+const tray = pictureTray(() => messages[locale]);
+const form = el('form', {}, tray.button, input, submit);
 const panel = el(
   'main',
   {},
@@ -42,6 +48,7 @@ const panel = el(
   log,
   choices,
   alert,
+  tray.element,
   form,
 );
 document.body.append(launcher, panel);
@@ -73,6 +80,7 @@ const draw = (): void => {
   launcher.classList.toggle('unread', hasUnread);
   [close.ariaLabel, log.ariaLabel, input.ariaLabel] = [t.close, t.log, t.message];
   [input.placeholder, submit.textContent] = [t.placeholder, t.send];
+  tray.button.ariaLabel = tray.button.title = t.attach;
   [launcher.hidden, panel.hidden] = [isOpen, !isOpen];
   tellPage({ kind: 'state', isOpen, title: t.title });
 };
@@ -121,24 +129,40 @@ const refresh = async (): Promise<void> => {
   const asked = version;
   const next = await request<Chat>('chat');
   if (!next || asked !== version) return;
-  if (!unsent) alert.textContent = '';
+  if (!hasSendFailed) alert.textContent = '';
   show(next);
 };
 
-const send = async (message: { text: string } | { choice: string }): Promise<void> => {
-  if (isSending) return;
-  const body = JSON.stringify(message);
+/** Uploads the pictures, then posts the message. Returns undefined if any of it fails, or the user has changed. */
+const post = async (message: Message, pictures: File[], asked: number): Promise<Chat | undefined> => {
+  const attachments: { sha256: string; name: string }[] = [];
+  for (const picture of pictures) {
+    const stored = await request<{ sha256: string }>('widget-pictures', { method: 'POST', body: picture });
+    if (!stored) alert.prepend(`${picture.name} — `);
+    if (!stored || asked !== version) return undefined;
+    attachments.push({ sha256: stored.sha256, name: picture.name.slice(-200).toWellFormed() });
+  }
+  const body = JSON.stringify({ ...message, ...(attachments.length > 0 && { attachments }) });
   // `crypto.randomUUID` is missing in a frame of a plain-HTTP page.
   if (unsent?.body !== body) unsent = { body, key: crypto.getRandomValues(new Uint32Array(4)).join('-') };
   const headers = { 'Content-Type': 'application/json', 'Idempotency-Key': unsent.key };
+  return request<Chat>('messages', { method: 'POST', body, headers });
+};
+
+const send = async (message: Message): Promise<void> => {
+  if (isSending) return;
+  const pictures = 'choice' in message ? [] : tray.files();
   isSending = input.readOnly = true;
   const asked = ++version;
-  const next = await request<Chat>('messages', { method: 'POST', body, headers });
+  const next = await post(message, pictures, asked);
   isSending = input.readOnly = false;
-  if (!next || asked !== version) return;
+  if (asked !== version) return;
+  hasSendFailed = !next;
+  if (!next) return;
   unsent = undefined;
   alert.textContent = '';
   if ('text' in message) input.value = '';
+  for (const picture of pictures) tray.remove(picture);
   show(next);
   input.focus();
 };
@@ -146,16 +170,18 @@ const send = async (message: { text: string } | { choice: string }): Promise<voi
 const identify = async (token: string): Promise<void> => {
   const asked = ++version;
   // The token may be another user's.
-  [session, chat, unsent] = ['', undefined, undefined];
+  [session, chat, unsent, hasSendFailed] = ['', undefined, undefined, false];
   log.replaceChildren();
   choices.replaceChildren();
   const headers = { Authorization: `Bearer ${token}` };
-  const begun = await request<{ session: string; locale: typeof locale }>('session', {
+  const begun = await request<{ session: string; user: string; locale: typeof locale }>('session', {
     method: 'POST',
     headers,
   });
   if (asked !== version) return;
-  if (begun) ({ session, locale } = begun);
+  // Pictures survive a change of screen, but not of user.
+  if (begun?.user !== user) for (const picture of tray.files()) tray.remove(picture);
+  if (begun) ({ session, user, locale } = begun);
   draw();
   await refresh();
 };
@@ -182,7 +208,8 @@ input.addEventListener('keydown', (event) => {
 });
 form.addEventListener('submit', (event) => {
   event.preventDefault();
-  if (input.value.trim() !== '') void send({ text: input.value });
+  const text = input.value.trim() || undefined;
+  if (text || tray.files().length > 0) void send({ text });
 });
 window.addEventListener('message', ({ source, origin, data }) => {
   if (source !== window.parent || !origins.includes(origin)) return;

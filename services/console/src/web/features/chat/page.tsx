@@ -2,6 +2,7 @@
 import { Badge, Button, Group, Text, Textarea } from '@mantine/core';
 import type { Chat } from '@perennial/client/client';
 import { chatLimits } from '@perennial/domain/chat/rules';
+import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import { selfServiceMessages } from '@perennial/messages/self-service';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type FormEvent, type KeyboardEvent, useEffect, useRef, useState } from 'react';
@@ -10,13 +11,15 @@ import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Refusal } from '../../parts/form/form.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
+import { AttachButton, PendingFiles, useUploads, withFile } from '../ticket/index.ts';
 import classes from './chat.module.css';
 import { Line } from './line.tsx';
 
 const queryKey = ['chat'];
 const pollMs = 4_000;
 
-type Message = { text: string } | { choice: string };
+type Message =
+  { text?: string; attachments?: Pick<MessageAttachment, 'sha256' | 'name'>[] } | { choice: string };
 
 const useSend = (onSent: (message: Message) => void) => {
   const client = useQueryClient();
@@ -41,10 +44,16 @@ const Conversation = ({ chat: { lines, choices, withPerson, ticket } }: { chat: 
   const t = useT();
   const s = useMessages(selfServiceMessages);
   const [text, setText] = useState('');
+  const [files, setFiles] = useState<MessageAttachment[]>([]);
+  const uploads = useUploads(files.length, (file) => setFiles((all) => withFile(all, file)));
   const log = useRef<HTMLDivElement>(null);
   const input = useRef<HTMLTextAreaElement>(null);
   const { mutate, isPending, error } = useSend((message) => {
     if ('text' in message) setText('');
+    if ('attachments' in message)
+      setFiles((all) =>
+        all.filter((file) => !message.attachments?.some(({ sha256 }) => sha256 === file.sha256)),
+      );
     input.current?.focus();
   });
   const last = lines.at(-1)?.id;
@@ -64,7 +73,9 @@ const Conversation = ({ chat: { lines, choices, withPerson, ticket } }: { chat: 
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (text.trim() !== '') send({ text });
+    const attachments = files.map(({ sha256, name }) => ({ sha256, name }));
+    const message = { ...(text.trim() !== '' && { text }), ...(files.length > 0 && { attachments }) };
+    if (Object.keys(message).length > 0 && uploads.pending === 0) send(message);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     // Enter also confirms a word in a Chinese input method. Safari reports that by its key code alone.
@@ -72,7 +83,7 @@ const Conversation = ({ chat: { lines, choices, withPerson, ticket } }: { chat: 
       submit(event);
   };
   return (
-    <div className={classes.page}>
+    <div className={classes.page} {...uploads.target}>
       <PageTitle title={t('page.chat')}>
         <Badge variant="light" color={withPerson ? 'teal' : 'gray'}>
           {withPerson ? [s('chat.withPerson'), ticket].filter(Boolean).join(' · ') : s('chat.automated')}
@@ -92,6 +103,7 @@ const Conversation = ({ chat: { lines, choices, withPerson, ticket } }: { chat: 
         ))}
       </Group>
       {error ? <Refusal error={error} /> : null}
+      <PendingFiles files={files} uploads={uploads} onChange={setFiles} />
       <form onSubmit={submit}>
         <Group gap="xs" align="flex-end" wrap="nowrap">
           <Textarea
@@ -106,13 +118,16 @@ const Conversation = ({ chat: { lines, choices, withPerson, ticket } }: { chat: 
             placeholder={s('chat.placeholder')}
             onChange={(event) => setText(event.currentTarget.value)}
           />
-          <Button type="submit" loading={isPending}>
+          <Button type="submit" loading={isPending || uploads.pending > 0}>
             {s('chat.send')}
           </Button>
         </Group>
-        <Text size="xs" c="dimmed" mt={6}>
-          {s('chat.kept', { days: chatLimits.keepDays })}
-        </Text>
+        <Group gap="xs" mt={6}>
+          <AttachButton uploads={uploads} />
+          <Text size="xs" c="dimmed">
+            {s('chat.kept', { days: chatLimits.keepDays })}
+          </Text>
+        </Group>
       </form>
     </div>
   );
