@@ -22,6 +22,8 @@ export type ArticleContent = {
   roles: string[];
   /** A range of product versions. Absent: every version. */
   versions?: string | undefined;
+  /** The file that it was imported from. `isEdited`: somebody has changed the article since. */
+  source?: { path: string; hash: string; isEdited?: true } | undefined;
 };
 
 export type Article = Revised<ArticleContent> & {
@@ -58,6 +60,8 @@ export const needsReview = (
   { reviewOn, releases }: Pick<Article, 'reviewOn' | 'releases'>,
   today: string,
 ): boolean => releases.length > 0 || (reviewOn !== undefined && reviewOn <= today);
+
+export const articleNumbersIn = (text: string): string[] => text.match(/(?<![\w-])K-\d{4,}(?![\w-])/g) ?? [];
 
 export const imageUrl = /\battachment:([0-9a-f]{64})\b/g;
 

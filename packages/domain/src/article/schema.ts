@@ -32,6 +32,9 @@ const content = {
   modules: distinct(registerId, 50),
   roles: distinct(text(40), 20).describe('The jobs that it is written for'),
   versions: range.optional().describe('A range of product versions, such as `>=1.2 <2`'),
+  source: closed({ path: text(1_000), hash: text(64) })
+    .optional()
+    .describe('For imports: the file that it comes from, and a hash of its content'),
 };
 
 const ticket = text(40).optional();

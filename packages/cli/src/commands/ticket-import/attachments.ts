@@ -1,35 +1,24 @@
 /** The files that a ticket names by `path` or carries as base64 `content`. */
 import { createHash } from 'node:crypto';
-import { readFile, realpath, stat } from 'node:fs/promises';
-import { isAbsolute, relative, resolve, sep } from 'node:path';
+import { readFile } from 'node:fs/promises';
 import { causeOf } from '@perennial/cli-kit/failure';
+import { locateInside, maxFileBytes } from '@perennial/cli-kit/files/inside';
 import { isObject } from '@perennial/domain/input/is-object';
 import { type Entry, objectsIn, type Warn } from '@perennial/features/ticket-import/read/entry';
 import { type Message, msg } from '@perennial/messages/message';
 
-const maxBytes = 25 * 1024 * 1024;
-
 /** `read` is called again for the upload, so that a batch does not hold its files in memory. */
 export type PendingFile = { name: string; bytes: number; read: () => Promise<Uint8Array<ArrayBuffer>> };
 
-/** The file comes from another system, so it must not make the importer upload anything outside the folder. */
 const locate = async (folder: string, path: string): Promise<string | Message> => {
-  const isInside = (file: string, root: string): boolean =>
-    !isAbsolute(relative(root, file)) && relative(root, file).split(sep)[0] !== '..';
-  const outside = msg('ticketImport.fileOutside', { path, folder });
-  const named = resolve(folder, path.replaceAll('\\', '/'));
-  if (!isInside(named, folder)) return outside;
   try {
-    const real = await realpath(named);
-    if (!isInside(real, await realpath(folder))) return outside;
-    const found = await stat(real);
-    if (!found.isFile()) return msg('ticketImport.fileMissing', { path, folder });
-    return found.size > maxBytes ? msg('ticketImport.fileTooLarge', { name: path }) : real;
+    const found = await locateInside(folder, path);
+    if ('file' in found) return found.file;
+    return found.fault === 'fileTooLarge'
+      ? msg('ticketImport.fileTooLarge', { name: path })
+      : msg(`ticketImport.${found.fault}`, { path, folder });
   } catch (error) {
-    const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
-    return isMissing
-      ? msg('ticketImport.fileMissing', { path, folder })
-      : msg('ticketImport.fileUnreadable', { path, cause: causeOf(error) });
+    return msg('ticketImport.fileUnreadable', { path, cause: causeOf(error) });
   }
 };
 
@@ -75,7 +64,7 @@ export const hashAttachments = async (
         .toWellFormed();
       const bytes = await read();
       const sha256 = createHash('sha256').update(bytes).digest('hex');
-      if (bytes.length > maxBytes) fail(msg('ticketImport.fileTooLarge', { name }));
+      if (bytes.length > maxFileBytes) fail(msg('ticketImport.fileTooLarge', { name }));
       else if (given.sha256 !== undefined && given.sha256 !== sha256)
         fail(msg('ticketImport.fileChanged', { name }));
       else if (bytes.length === 0) warn(msg('ticketImport.fileEmpty', { name }), line);

@@ -1,6 +1,7 @@
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { importCommand } from '@perennial/cli-kit/files/read';
 import { choice } from '@perennial/cli-kit/options/common';
+import { addArticleImport } from '../article/index.ts';
 import { addWithdrawal } from './withdraw.ts';
 
 export const addTicketImport: AddCommands = (program, cli) => {
@@ -20,6 +21,7 @@ export const addTicketImport: AddCommands = (program, cli) => {
     // The readers are loaded on demand, so that every other command starts faster.
     .action(async (file, options) => (await import('./import.ts')).importTickets(cli, file, options));
 
+  addArticleImport(parent, cli);
   addWithdrawal(parent, cli);
 
   program

@@ -36,6 +36,10 @@ export const summarySchema = model('ArticleSummary', {
   publishedAt: instant.optional(),
   updatedAt: instant.optional(),
   owner: z.string().optional(),
+  source: z
+    .object({ path: z.string(), hash: z.string(), isEdited: z.boolean().optional() })
+    .optional()
+    .describe('The file that it was imported from, and whether somebody has edited the article since'),
   pending: z.enum(['draft', 'in-review']).optional().describe('The state of its unpublished revision'),
   reviewOn: z.string().optional(),
   needsReview: z.boolean().optional(),

@@ -29,9 +29,11 @@ export const summaryOf = (
 ): z.output<typeof summarySchema> => {
   const { no, latest, published, updatedAt, owner, reviewOn, releases } = article;
   const pending = isPending(latest.state) ? latest.state : undefined;
+  const { source } = (latest.state === 'discarded' ? (published ?? latest) : latest).content;
   return {
     ...currentOf(article).content,
     no,
+    source: scope.customer === undefined ? source : undefined,
     state: stateOf(article),
     solved: votes.get(no) ?? 0,
     publishedAt: published?.reviewed?.at,

@@ -77,7 +77,13 @@ export const writeRoutes: Routes = (app, deps) => {
       await checkReferences(store, scope, content, found.latest.content.body);
       const article = await store.articles.update(scope, found.no, (old) => {
         requireRev(old, rev);
-        const revised = edit(old, content, { by: scope.actor.id, at: now(), note: summary });
+        const imported = old.latest.content.source;
+        const source = content.source ?? (imported && { ...imported, isEdited: true as const });
+        const revised = edit(
+          old,
+          { ...content, ...(source && { source }) },
+          { by: scope.actor.id, at: now(), note: summary },
+        );
         return { article: { ...old, ...revised }, action: 'edited', reason: summary };
       });
       return respond(await showArticle(deps, scope, article ?? found));

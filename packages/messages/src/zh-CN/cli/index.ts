@@ -1,4 +1,5 @@
 import { approval } from './approval.ts';
+import { article } from './article.ts';
 import { audit } from './audit.ts';
 import { calendar } from './calendar.ts';
 import { change } from './change.ts';
@@ -21,6 +22,7 @@ import { upgrade } from './upgrade.ts';
 
 export const cli = {
   ...approval,
+  ...article,
   ...audit,
   ...calendar,
   ...change,
