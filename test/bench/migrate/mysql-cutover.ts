@@ -114,16 +114,19 @@ type Options = {
   rows: number;
   startTarget: () => Promise<TestMariadb>;
   settings?: Record<string, string>;
+  /** Both databases are reached through the site agent. */
+  viaAgent?: boolean;
   /** Wraps the cutover, and then the rollback. */
   around?: (
     work: () => Promise<MigrationRecord>,
     product: Product,
     run: MigrationRecord,
+    newErp: MysqlSession,
   ) => Promise<MigrationRecord>;
 };
 
 export const cutOverAndBack = async (
-  { rows, startTarget, settings, around = (work) => work() }: Options,
+  { rows, startTarget, settings, viaAgent, around = (work) => work() }: Options,
   say: Say,
 ) => {
   await using closing = new AsyncDisposableStack();
@@ -136,22 +139,31 @@ export const cutOverAndBack = async (
     ({ erp }) => endSession(erp),
   );
   for (const sql of newSchema) await textRows(fresh.erp, sql);
-  const connections = { OLD: old.url, NEW: fresh.url, PERENNIAL_STAGING_URL: staging.url, ...settings };
+  const route = viaAgent ? '?agent=acme-suzhou' : '';
+  const connections = {
+    OLD: old.url + route,
+    NEW: fresh.url + route,
+    PERENNIAL_STAGING_URL: staging.url,
+    ...settings,
+  };
   const product = closing.adopt(await startProduct(connections), ({ stop }) => stop());
+  if (viaAgent)
+    closing.adopt(await product.startAgent([old, fresh].map(({ url }) => new URL(url).host)), ({ stop }) =>
+      stop(),
+    );
 
   const plan = withoutCountdown(await product.draft('OLD', 'NEW', '--pair', 'item=material'));
   const writer = steadyWriter(old, fresh, rows);
   const no = await product.start({ ...plan, rehearsals: { count: Number(rows < 10_000) } });
   const ready = await writer.during(product.until(no, ({ phase }) => phase === 'go-no-go'));
-  const live = await writer.during(around(() => product.cutOver(no), product, ready));
+  const live = await writer.during(around(() => product.cutOver(no), product, ready, fresh.erp));
   say(`${rows} rows: ${phaseLine(live)}; in the freeze ${secondsLine(await product.stepSeconds(live))}`);
   await writer.during(sleep(3_000));
   await writer.check(fresh);
   if (!writer.acknowledged.has(fresh)) throw new Error('the new system has taken no writes');
   if (rows < 10_000) await product.prove(no);
-  const back = await writer.during(around(() => product.rollBack(no), product, live));
+  const back = await writer.during(around(() => product.rollBack(no), product, live, fresh.erp));
   say(`rollback: ${secondsLine(await product.stepSeconds(back))}`);
-  if (rows < 10_000) say(await product.prove(no, false));
   await writer.during(sleep(1_000));
   await writer.check(old);
   return { live, back, peakMb: product.copyWorkerPeakMb() };

@@ -13,7 +13,7 @@ import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { isThere, sign } from '@perennial/legacy-erp/demo/http';
-import { signInAll } from '@perennial/legacy-erp/demo/run';
+import { signed, signInAll } from '@perennial/legacy-erp/demo/run';
 import { startStack } from '@perennial/legacy-erp/demo/stack';
 import { environment } from '@perennial/legacy-erp/env';
 import { runAgent } from '@perennial/scenarios/demo/agents';
@@ -115,6 +115,14 @@ export const startProduct = async (connections: Record<string, string>) => {
     rollBack: async (no: string): Promise<MigrationRecord> => {
       await people.lead.call('POST', `/v1/migrations/${no}/rollback`, z.unknown(), { reason: 'A test' });
       return until(no, ({ outcome }) => outcome !== undefined);
+    },
+    /** Resolves when the signed acceptance has cleared the finding. */
+    acceptRisk: async (no: string, finding: string): Promise<void> => {
+      const accept = () =>
+        people.lead.call('POST', `/v1/migrations/${no}/accept-risk`, z.unknown(), { finding });
+      await signed(people, accept);
+      const blockers = async () => (await aside.store.migrations.get(scope, no))?.blockers ?? [];
+      while ((await blockers()).some((one) => one.finding === finding)) await sleep(200);
     },
     /** Rejects unless the run is proven. */
     prove: (no: string, isDeep = true): Promise<string> =>

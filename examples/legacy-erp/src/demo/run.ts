@@ -77,7 +77,7 @@ export const signInAll = async (ready: Ready): Promise<People> => ({
 });
 
 /** What the plan lets pass only by signature: asked for the first time, signed by QA and the customer's owner, and given again. */
-const signed = async (people: People, work: () => Promise<unknown>): Promise<string | undefined> => {
+export const signed = async (people: People, work: () => Promise<unknown>): Promise<string | undefined> => {
   try {
     await work();
     return undefined;

@@ -7,7 +7,7 @@ import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
 import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import type { Measured, Reconciliation, ReportScope } from '@perennial/domain/migration/report/rules';
-import type { MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
+import type { Blocker, MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { listText } from '@perennial/messages/format/name';
@@ -211,14 +211,20 @@ export const waivedRowsSummary = (
     refusal: [t('waive.refusal')],
   }));
 
-export const acceptedRiskSummary = (named: Named, table: string | undefined, finding: Text): Summary =>
-  summarize(runSummaryMessages, (t, common, locale) => ({
-    title: t('finding.title', named),
-    request: t('finding.request'),
-    changes: [[table, findingIn(locale, finding, 'console')].filter(Boolean).join(' · ')],
+export const acceptedRiskSummary = (
+  named: Named,
+  { table, finding }: Pick<Blocker, 'table' | 'finding'>,
+  evidence: Text,
+): Summary => {
+  const kind = finding?.startsWith('L0.back.') ? 'leftBehind' : 'finding';
+  return summarize(runSummaryMessages, (t, common, locale) => ({
+    title: t(`${kind}.title`, named),
+    request: t(`${kind}.request`),
+    changes: [[table, findingIn(locale, evidence, 'console')].filter(Boolean).join(' · ')],
     money: [common('noMoney')],
     time: [t('waiver.time')],
-    risk: [t('finding.risk')],
+    risk: [t(`${kind}.risk`)],
     unchecked: [t('waiver.unchecked')],
-    refusal: [t('finding.refusal')],
+    refusal: [t(`${kind}.refusal`)],
   }));
+};

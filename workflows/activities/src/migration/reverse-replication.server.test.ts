@@ -87,6 +87,12 @@ test('a rollback names the tables and columns outside the plan in which somethin
       evidence: expect.stringContaining('(3): account, part.address, part.state.'),
     },
   ]);
+  await run.pass('applyReverse');
+  await run.pass('verifyReverse');
+  await fresh.run('INSERT INTO setting VALUES (2)');
+  expect((await run.step('verifyReverse')).findings).toMatchObject([
+    { evidence: expect.stringContaining('(4): account, part.address, part.state, setting.') },
+  ]);
 });
 
 test('stalled tables are reported, stop no other table, and catch up once the cause is gone', async () => {

@@ -29,9 +29,9 @@ import { openTable } from './open-table.ts';
 import { isCapturing, oldSystem, openReversePlan } from './reverse-plan.ts';
 import { lastReverseRound } from './reverse-steps.ts';
 import type { OpenRun } from './run-context.ts';
-import { passed, stepResultOf } from './step-result.ts';
+import { passed, stepResultOf, withFindingsOf } from './step-result.ts';
 import { rollbackFenceName } from './switch-over.ts';
-import { unmigratedChecks } from './unmigrated.ts';
+import { checkUnmigrated, recheckUnmigrated } from './unmigrated.ts';
 import { waitForWriters } from './wait-for-writers.ts';
 
 type RollbackSteps = Pick<
@@ -101,10 +101,10 @@ const scopeOf = ({ schema, plan }: OpenRun): FreezeScope => ({ schema, tables: w
 export const rollbackSteps = (deps: StepDeps): RollbackSteps => ({
   checkReverse: (of) =>
     stepOfRun(deps, withoutSurvey(of), async (run) =>
-      stepResultOf([
-        ...(await unreplicatedChecks(run, of.late)),
-        ...(of.late ? [] : await unmigratedChecks(run)),
-      ]),
+      withFindingsOf(
+        of.late ? passed() : await checkUnmigrated(run),
+        stepResultOf(await unreplicatedChecks(run, of.late)),
+      ),
     ),
   freezeTarget: (of) =>
     stepOfRun(deps, withoutSurvey(of), async (run, { signal }) => {
@@ -136,20 +136,21 @@ export const rollbackSteps = (deps: StepDeps): RollbackSteps => ({
         }),
       );
       const largeObjects = of.late ? [] : await returnLargeObjects(run);
-      if (carried.length === 0)
-        return stepResultOf([...(await unreplicatedChecks(run, of.late)), ...uncompared, ...largeObjects]);
-      const compared = await withSides(run, beats, async (sides) => {
-        const old = await oldSystem(run);
-        await undoSideEffects({ ...sides, old }, carried, await receiving(run)).finally(() => old.close());
-        await advanceSource(run, await receiving(run));
-        return compareBack(run, sides, carried);
-      });
-      return stepResultOf([
+      const compare = () =>
+        withSides(run, beats, async (sides) => {
+          const old = await oldSystem(run);
+          await undoSideEffects({ ...sides, old }, carried, await receiving(run)).finally(() => old.close());
+          await advanceSource(run, await receiving(run));
+          return compareBack(run, sides, carried);
+        });
+      const compared = carried.length === 0 ? [] : await compare();
+      const checks = [
         ...(await unreplicatedChecks(run, of.late)),
         ...uncompared,
         ...largeObjects,
         ...compared,
-      ]);
+      ];
+      return withFindingsOf(of.late ? passed() : await recheckUnmigrated(run), stepResultOf(checks));
     }),
   returnWrites: (of) =>
     stepOfRun(deps, withoutSurvey(of), async (run, beats) => {

@@ -1,5 +1,6 @@
 /** Finds entries of the new system that a rollback leaves behind because the plan does not migrate their table or column. */
 import {
+  type Baseline,
   baselineOf,
   type Digests,
   type Migrated,
@@ -9,16 +10,17 @@ import {
 } from '@perennial/connectors/database/delta/reverse/unmigrated';
 import { evidenceOf } from '@perennial/domain/migration/message';
 import { cutsOverIntoMysql } from '@perennial/domain/migration/plan/cuts-over-into-mysql';
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { maxUnmigratedList, unmigratedFinding } from '@perennial/domain/migration/run/unmigrated';
+import { shorten } from '@perennial/domain/text/rules';
+import type { StepResult } from '@perennial/definitions/migration/activities';
+import { passed } from './step-result.ts';
 import { withPort } from './delivery/mirror.ts';
 import type { OpenRun } from './run-context.ts';
 
-const namesShown = 12;
-
-const digestsOf = async (run: OpenRun, migrated: Migrated): Promise<Digests> =>
+const digestsOf = async (run: OpenRun, migrated: Migrated, skipped: string[] = []): Promise<Digests> =>
   cutsOverIntoMysql(run.plan)
-    ? withPort(run, async (port) => unmigratedDigests(await port.catalog(), migrated))
-    : unmigratedDigests(await postgresCatalog(run.target, run.schema, migrated), migrated);
+    ? withPort(run, async (port) => unmigratedDigests(await port.catalog(), migrated, skipped))
+    : unmigratedDigests(await postgresCatalog(run.target, run.schema, migrated), migrated, skipped);
 
 /** Runs before the go/no-go, so that it adds nothing to the freeze. */
 export const noteUnmigrated = async (run: OpenRun): Promise<void> => {
@@ -31,14 +33,40 @@ export const noteUnmigrated = async (run: OpenRun): Promise<void> => {
   await saveBaseline(run.target, run.run, { migrated, digests: await digestsOf(run, migrated) });
 };
 
-export const unmigratedChecks = async (run: OpenRun): Promise<CheckResult[]> => {
-  const baseline = await baselineOf(run.target, run.run);
-  if (!baseline) return [];
-  const before = new Map(baseline.digests);
-  const now = await digestsOf(run, baseline.migrated);
-  const names = now.flatMap(([name, digest]) => (before.get(name) === digest ? [] : name));
-  if (names.length === 0) return [];
-  const list = [...names.slice(0, namesShown), ...(names.length > namesShown ? ['…'] : [])].join(', ');
+const changedSince = async (
+  run: OpenRun,
+  { migrated, digests }: Baseline,
+  skipped?: string[],
+): Promise<string[]> => {
+  const before = new Map(digests);
+  const now = await digestsOf(run, migrated, skipped);
+  return now.flatMap(([name, digest]) => (before.get(name) === digest ? [] : name));
+};
+
+const resultOf = (names: string[]): StepResult => {
+  if (names.length === 0) return passed();
+  const list = shorten(names.toSorted().join(', '), maxUnmigratedList);
   const evidence = evidenceOf('reverse.unmigrated', { count: names.length, list });
-  return [{ level: 'L0', id: 'back.unmigrated', verdict: 'failed', ...evidence }];
+  return { verdict: 'failed', findings: [{ id: unmigratedFinding, verdict: 'failed', ...evidence }] };
+};
+
+/** Before a rollback's freeze. */
+export const checkUnmigrated = async (run: OpenRun): Promise<StepResult> => {
+  const baseline = await baselineOf(run.target, run.run);
+  if (!baseline) return passed();
+  const changed = await changedSince(run, baseline);
+  await saveBaseline(run.target, run.run, { ...baseline, changed });
+  return resultOf(changed);
+};
+
+/**
+ * During the freeze, for what users saved when they were told to. It reads neither the migrated tables nor those that the
+ * first check has named, which may be large.
+ */
+export const recheckUnmigrated = async (run: OpenRun): Promise<StepResult> => {
+  const baseline = await baselineOf(run.target, run.run);
+  if (!baseline) return passed();
+  const { migrated, changed = [] } = baseline;
+  const late = await changedSince(run, baseline, [...migrated.map(([table]) => table), ...changed]);
+  return resultOf(late.length === 0 ? [] : [...changed, ...late]);
 };

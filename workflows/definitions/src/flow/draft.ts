@@ -36,18 +36,19 @@ export const draftOf = <C extends FlowState<K>, K extends string>(before: C, now
 export const maxReasonLength = 300;
 
 /** A truncated reason loses its code, because the parameters would hold what was cut. */
-export const shortReason = <Owner extends Coded<'reason'>>(owner: Owner): Owner =>
-  owner.reason.length <= maxReasonLength
+export const shortReason = <Owner extends Coded<'reason'>>(owner: Owner, max = maxReasonLength): Owner =>
+  owner.reason.length <= max
     ? owner
-    : { ...withoutCode('reason', owner), reason: owner.reason.slice(0, maxReasonLength) };
+    : { ...withoutCode('reason', owner), reason: owner.reason.slice(0, max) };
 
 /** Adds a blocker unless it exists. Returns whether it was added. */
 export const addBlocker = <B extends Blocker>(
   blockers: B[],
   blocker: B,
   same: (b: B) => boolean = () => true,
+  maxLength = maxReasonLength,
 ): boolean => {
   if (blockers.some((b) => b.step === blocker.step && b.finding === blocker.finding && same(b))) return false;
-  blockers.push(shortReason(blocker));
+  blockers.push(shortReason(blocker, maxLength));
   return true;
 };

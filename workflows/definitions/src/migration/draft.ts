@@ -1,4 +1,5 @@
 /** Mutable draft of a run's state, and its blockers. */
+import { maxUnmigratedList, unmigratedFinding } from '@perennial/domain/migration/run/unmigrated';
 import type { Blocker, MigrationEvent, MigrationEventKind } from '@perennial/domain/migration/run/rules';
 import { addBlocker, type Draft as FlowDraft, maxReasonLength } from '../flow/draft.ts';
 import type { WorkflowState } from './state.ts';
@@ -10,7 +11,8 @@ export type About = Required<Pick<MigrationEvent, 'at' | 'actor'>> & Pick<Migrat
 
 export const block = ({ state: { record }, now, emit }: Draft, blocker: Omit<Blocker, 'since'>): void => {
   const { step, table, finding } = blocker;
-  if (!addBlocker(record.blockers, { ...blocker, since: now }, (b) => b.table === table)) return;
+  const maxLength = maxReasonLength + (finding === unmigratedFinding ? maxUnmigratedList : 0);
+  if (!addBlocker(record.blockers, { ...blocker, since: now }, (b) => b.table === table, maxLength)) return;
   emit({
     kind: table !== undefined && step === 'copy' ? 'table-parked' : 'blocked',
     reason: blocker.reason.slice(0, maxReasonLength),

@@ -1,5 +1,6 @@
 /** Handles step results. Anything but a full pass blocks the run or backs out the cutover. */
 
+import { unmigratedFinding } from '@perennial/domain/migration/run/unmigrated';
 import type { Finding, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
 import { asReason, clauses, evidenceIn, fromField, msg, type Text, toField } from '@perennial/messages/plain';
@@ -86,6 +87,10 @@ const openFindings = (
   ];
 };
 
+/** The list of unmigrated tables is in a blocker of its own, and would not fit into a reason. */
+const inBrief = (finding: Finding): Text =>
+  finding.id === unmigratedFinding ? msg('run.enteredOutsidePlan') : evidenceIn(finding);
+
 const blockBy = (draft: Draft, { step, table }: Work, findings: Finding[]): void => {
   for (const { id, table: of = table, verdict, ...finding } of findings)
     block(draft, {
@@ -140,7 +145,7 @@ export const handleResult = (draft: Draft, key: string, answer: StepResult): voi
   if (table && work.step === 'verifyTable') table.verdict = answer.verdict;
   if (open.length > 0) {
     if (scheduleRecheck(draft, work)) return;
-    const reason = stepReason(work, clauses(open.map(evidenceIn)));
+    const reason = stepReason(work, clauses(open.map(inBrief)));
     if (isCancellableRollback(record) || (answer.freezeExpired && rollbackStepNow(record) === 'unflip')) {
       cancelRollback(draft, reason);
       // Keep waivable findings, so that they can be accepted before the next attempt.

@@ -5,6 +5,7 @@ import { joined, labelled, lines } from '@perennial/cli-kit/output/format';
 import { heading } from '@perennial/cli-kit/output/table';
 import type { Migration, MigrationBlocker } from '@perennial/client/client';
 import { blockedCleanUp } from '@perennial/domain/migration/run/abort/rules';
+import { unmigratedFinding } from '@perennial/domain/migration/run/unmigrated';
 import { labelOrId } from '@perennial/messages/labels';
 
 export const blockerText = ({ step, table, reason }: MigrationBlocker): string => {
@@ -27,10 +28,12 @@ const remediesOf = (no: string, blocker: MigrationBlocker): string[] => {
   // Found during the freeze: a table without change capture has changed since it was copied.
   if (step === 'lastDelta' && finding.endsWith('.source'))
     return [t('migration.copiedOnce'), command('retry', forTable), command('abort', '--reason TEXT')];
+  if (step === 'rollback') return [command('rollback', '--reason TEXT')];
   if (!blocker.waivable) return [command('retry', forTable)];
   const accept = command('accept-risk', `--finding ${finding}`, forTable);
   // Rows that would be left behind should be reviewed before the risk is accepted.
-  return finding.startsWith('L0.back.') ? [command('later-writes', forTable), accept] : [accept];
+  const hasRows = finding.startsWith('L0.back.') && finding !== unmigratedFinding;
+  return hasRows ? [command('later-writes', forTable), accept] : [accept];
 };
 
 export const blockersSheet = ({ no, blockers, abort, next }: Migration): string =>

@@ -588,6 +588,7 @@ test('in Chinese findings, states and what to do are Chinese, too', async () => 
     { step: 'copy', table: 'lots', reason: 'its workflow ended', waivable: false },
     { step: 'checkReverse', table: 'bins', finding: 'L0.back.held', reason: 'r', waivable: true },
     { step: 'lastDelta', table: 'units', finding: 'L1.source', reason: 'r', waivable: false },
+    { step: 'rollback', reason: 'r', waivable: false },
   ];
   api.reply({ body: { ...run, state: 'blocked', phase: 'verify', blockers } });
   const { out } = await perennial('--lang', 'zh-CN', 'show', 'M-1001');
@@ -600,6 +601,7 @@ test('in Chinese findings, states and what to do are Chinese, too', async () => 
     'accept-risk M-1001 --finding L0.back.held --table bins',
     '本次迁移不会再次复制该表',
     'abort M-1001 --reason',
+    'rollback M-1001 --reason',
   ])
     expect(out).toContain(shown);
 });

@@ -134,6 +134,10 @@ export const addProve: AddCommands = (migrate, cli) => {
           resultsTable(proof),
           proof.coverage && coverageText(proof.coverage),
           lines(
+            ...report.run.risks.map(
+              ({ table, evidence }) =>
+                `! ${labelled(joined(' ', t('migration.acceptedRisk'), table), evidence)}`,
+            ),
             ...claims.map(claimText),
             labelled(heading('result'), named('verdict', proof.verdict)),
             proof.why,

@@ -34,7 +34,7 @@ const toSign = ({ no, planHash }: MigrationRecord, blocker: Blocker | undefined)
     what: 'risk',
     record: riskRecord({ no, planHash, table, finding, evidence }),
     title: `${no}: accept ${what}`,
-    summaryAt: (site) => acceptedRiskSummary({ no, site }, table, fromField('reason', blocker)),
+    summaryAt: (site) => acceptedRiskSummary({ no, site }, blocker, fromField('reason', blocker)),
     statement: statementOf((t, locale) =>
       t('migration.risk', { no, what, evidence: findingIn(locale, fromField('reason', blocker)) }),
     ),

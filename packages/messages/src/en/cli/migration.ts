@@ -51,6 +51,7 @@ export const migration = {
   'migration.notReplicated': 'the table has no reverse mapping',
   'migration.proven': 'proven',
   'migration.provenWithLimits': 'proven only within the LIMITS above',
+  'migration.acceptedRisk': 'accepted risk',
   'migration.proofLimit': 'limit',
   'migration.coverage':
     '{compared} of {total} compared, {derived, plural, =0 {} other {# derived by queries, }}{excluded} not migrated, {unverified} not verified',

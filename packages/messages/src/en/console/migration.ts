@@ -2,6 +2,7 @@ export const migration = {
   'migrationCommand.start': 'Start',
   'migrationCommand.pause': 'Pause',
   'migrationCommand.resume': 'Resume',
+  'migration.giveUpRollback': 'Stay on the new system',
   'migrationCommand.retry': 'Retry',
   'migrationCommand.throttle': 'Throttle',
   'migrationCommand.abort': 'Abort and undo',

@@ -66,6 +66,11 @@ export const runSummary = {
   'finding.request': 'You allow the migration to continue although this check did not pass.',
   'finding.risk': 'The problem is not fixed, and is named in the migration report.',
   'finding.refusal': 'The migration waits until the problem is fixed.',
+  'leftBehind.title': 'Roll back the migration of {site} although data stays behind ({no})',
+  'leftBehind.request': 'You allow the rollback although the data below is not copied to the old system.',
+  'leftBehind.risk':
+    'What is still needed must be entered again in the old system. The migration report names it.',
+  'leftBehind.refusal': 'Users stay on the new system.',
   'waiver.time': 'Takes effect when the vendor applies the approval.',
   'waiver.unchecked': 'The effect on your business was not assessed.',
   'plan.title': 'Upgrade {sites} to {version} ({no})',

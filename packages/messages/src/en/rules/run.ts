@@ -18,6 +18,7 @@ export const run = {
     'Its workflow was lost and has been restarted. Users are on the new system. Retry to continue reverse replication, or roll back.',
   'run.interruptedSwitched':
     'Its workflow was lost after users were switched to the new system. Retry to run the smoke checks, or abort to switch them back.',
+  'run.enteredOutsidePlan': 'Data was entered outside the migrated tables and columns.',
   'run.workflowLost': 'Its workflow was lost.',
   'withdrawn.ticketCancelled': 'Ticket {no} was cancelled.',
   'withdrawn.ticketMerged': 'Ticket {no} was merged into {into}.',

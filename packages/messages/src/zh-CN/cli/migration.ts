@@ -53,6 +53,7 @@ export const migration = {
   'migration.notReplicated': '该表没有反向映射',
   'migration.proven': '核验通过',
   'migration.provenWithLimits': '核验通过，但存在上述局限',
+  'migration.acceptedRisk': '已接受的风险',
   'migration.proofLimit': '局限',
   'migration.coverage':
     '共 {total} 个，已比对 {compared} 个，{derived, plural, =0 {} other {经查询迁移 # 个，}}不迁移 {excluded} 个，未核验 {unverified} 个',

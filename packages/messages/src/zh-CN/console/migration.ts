@@ -5,6 +5,7 @@ export const migration = {
   'migrationCommand.start': '启动',
   'migrationCommand.pause': '暂停',
   'migrationCommand.resume': '继续',
+  'migration.giveUpRollback': '不再回退',
   'migrationCommand.retry': '重试',
   'migrationCommand.throttle': '限速',
   'migrationCommand.abort': '中止并撤销',

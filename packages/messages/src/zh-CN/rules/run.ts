@@ -18,6 +18,7 @@ export const run = {
   'run.interrupted': '其工作流丢失，已根据保存的记录重新启动。请重试以继续，或中止。',
   'run.interruptedLive': '其工作流丢失，已重新启动。用户正在使用新系统。请重试以继续反向同步，或回退。',
   'run.interruptedSwitched': '用户切换到新系统后，其工作流丢失。请重试以执行冒烟检查，或中止以切回旧系统。',
+  'run.enteredOutsidePlan': '迁移范围之外的表或列中录入了数据。',
   'run.workflowLost': '其工作流丢失。',
   'withdrawn.ticketCancelled': '工单 {no} 已取消。',
   'withdrawn.ticketMerged': '工单 {no} 已合并到 {into}。',

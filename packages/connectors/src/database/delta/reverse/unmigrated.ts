@@ -20,11 +20,15 @@ export type Catalog = {
   select: (fields: string, table: string) => Promise<(string | null)[][]>;
 };
 
-export const unmigratedDigests = async (catalog: Catalog, migrated: Migrated): Promise<Digests> => {
+export const unmigratedDigests = async (
+  catalog: Catalog,
+  migrated: Migrated,
+  skipped: readonly string[],
+): Promise<Digests> => {
   const writtenColumns = new Map(migrated);
   const digests: Digests = [];
   for (const [table, columns] of Map.groupBy(catalog.columns, (one) => one.table)) {
-    if (isOwnObject(table)) continue;
+    if (isOwnObject(table) || skipped.includes(table)) continue;
     const written = writtenColumns.get(table);
     const parts = written
       ? columns.flatMap(({ column, entered }) =>
@@ -75,7 +79,8 @@ export const postgresCatalog = async (
   };
 };
 
-export type Baseline = { migrated: Migrated; digests: Digests };
+/** `changed` has the names that differed at the last check. */
+export type Baseline = { migrated: Migrated; digests: Digests; changed?: string[] };
 
 export const saveBaseline = async (client: pg.Client, run: string, baseline: Baseline): Promise<void> => {
   await client.query(

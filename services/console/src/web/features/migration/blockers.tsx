@@ -65,7 +65,7 @@ const One = ({ run, blocker }: { run: MigrationDetail; blocker: Blocker }) => {
             loading={retry.isPending}
             onClick={() => retry.mutate(crypto.randomUUID())}
           >
-            {t('migrationCommand.retry')}
+            {t(step === 'rollback' ? 'migration.giveUpRollback' : 'migrationCommand.retry')}
           </Button>
         ) : null}
         {waivable && run.next.includes('accept-risk') ? <Accept run={run} blocker={blocker} /> : null}

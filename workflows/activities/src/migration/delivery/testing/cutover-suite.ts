@@ -282,6 +282,14 @@ export const cutoverSuite = (start: () => Promise<TestMariadb>): void => {
     );
     expect(await t.run.steps('checkReverse')).toEqual(saying('(3): account, item.address, item.state.'));
     await t.pass('checkReverse', { late: true });
+
+    await t.pass(afterCheck, { rollbackFence: 1 });
+    const erp = await sessionOf(t.fresh.erpUrl);
+    await erp('BEGIN');
+    await erp('INSERT INTO setting VALUES (2)');
+    expect(await t.run.steps('verifyReverse')).toEqual(
+      saying('(4): account, item.address, item.state, setting.'),
+    );
   });
 
   test('a rollback whose freeze has expired does not switch', async () => {
