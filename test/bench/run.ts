@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util';
 import { audit } from './audit/subject.ts';
 import { backup } from './backup/subject.ts';
 import { channels, channelsCases } from './channels/subject.ts';
+import { chat } from './chat/subject.ts';
 import { cli } from './cli/subject.ts';
 import { clocks, clocksCases } from './clocks/subject.ts';
 import type { Sizes } from './clocks/world.ts';
@@ -40,6 +41,7 @@ const subjects: Record<
   ) => Promise<Measured>
 > = {
   ticket,
+  chat,
   cli,
   clocks,
   cluster,

@@ -17,6 +17,7 @@ type LetterView = {
   nameOf: NameOf;
   link: string;
   outageLink?: string | undefined;
+  article?: { no: string; title: string; link: string } | undefined;
 };
 
 /** The same for the whole ticket, so that mail programs keep the thread together. */
@@ -57,7 +58,7 @@ const newsText = (event: TicketEvent, { ticket, locale, nameOf }: LetterView): s
 };
 
 export const ticketLetter = (action: readonly TicketEvent[], view: LetterView): NoticeText => {
-  const { ticket, locale, nameOf, link, outageLink } = view;
+  const { ticket, locale, nameOf, link, outageLink, article } = view;
   const t = mailMessages(locale);
   const events = action.map(eventForCustomer);
   const messages = events.filter((event, i) => hasMessage(event) && !isRepeated(event, events.slice(i + 1)));
@@ -69,6 +70,7 @@ export const ticketLetter = (action: readonly TicketEvent[], view: LetterView): 
   const text = paragraphs(
     ...messages.map((event) => messageText(event, view)),
     ...news.map((event) => newsText(event, view)),
+    article && lines(t('letter.article', article), article.link),
     author && (nameOf('people', author.id) ?? author.name),
     lines(t(asksToConfirm ? 'letter.confirm' : 'letter.follow'), link),
     outageLink && linkOffer(ticket, outageLink, locale),

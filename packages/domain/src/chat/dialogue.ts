@@ -62,6 +62,9 @@ export const choicesOf = (
   ...ids: ('open' | 'status' | 'person' | 'solved' | 'down' | 'notDown')[]
 ): Choice[] => ids.map((id) => ({ id, label: t(`choice.${id}`) }));
 
+export const addTo = (no: string | undefined, t: ChatTranslate): Choice[] =>
+  no ? [{ id: `add:${no}`, label: t('choice.add', { no }) }] : [];
+
 export const idle = ({ ticket }: Pick<ChatState, 'ticket'>, t: ChatTranslate): ChatState => ({
   step: 'idle',
   choices: choicesOf(t, 'open', 'status', 'person'),

@@ -1,5 +1,7 @@
 import { chatMessages } from '@perennial/messages/chat';
 import { expect, test } from 'vitest';
+import { judgeOutage } from '../inbound/urgency/judge.ts';
+import { readExamples } from '../inbound/urgency/testing/train.ts';
 import { commandIn } from './commands.ts';
 import { type DialogueContext, idle, type Move, withPerson } from './dialogue.ts';
 import { reduce } from './reduce.ts';
@@ -214,4 +216,24 @@ test('an outage is opened first, and its site asked for afterwards', () => {
   for (const text of ['2', '是苏州这边'])
     expect(play([text], {}, state).action).toEqual({ kind: 'locate', ticket: 'T-1001', site: 'sz' });
   expect(play(['请快点'], {}, state).action).toMatchObject({ kind: 'append' });
+});
+
+test.each(['随货单打出来歪了', '菜单不见了', '密码试了好几次现在登不进去了怎么办？', 'where is your office'])(
+  '%s is searched at once, and an outage is one choice away if it may be one',
+  (text) => {
+    const { state, action } = play([text]);
+    expect(action).toEqual({ kind: 'search', question: text });
+    const answered = reduce(state, { kind: 'articles', articles: [] }, usual).state;
+    const chosen = reduce(answered, { kind: 'input', choice: 'down' }, usual);
+    expect(chosen.action?.purpose).toBe(judgeOutage(text) === 'unsure' ? 'emergency' : undefined);
+  },
+);
+
+test('every outage that is not overlooked pages, or is asked about at once', () => {
+  const outages = ['held-out.tsv', 'hard.tsv'].flatMap(readExamples).filter(({ isOutage }) => isOutage);
+  const unasked = outages.filter(({ text }) => {
+    const { action, state } = play([text]);
+    return action?.purpose !== 'emergency' && !state.choices.some(({ id }) => id === 'down');
+  });
+  expect(unasked.filter(({ text }) => judgeOutage(text) !== 'none')).toEqual([]);
 });

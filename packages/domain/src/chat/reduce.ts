@@ -1,11 +1,13 @@
 /** The dialogue, as a pure reducer. It reads and writes nothing: it returns an action and waits for its result. */
 
 import { asksForStatus, isCourtesy, ticketNumbersIn } from '../inbound/read-text.ts';
-import { judgeOutage, mentionsTrouble } from '../inbound/urgency/judge.ts';
+import { isWorthAsking, judgeOutage, mentionsTrouble } from '../inbound/urgency/judge.ts';
 import { shorten } from '../text/rules.ts';
 import { type MessageAttachment, maxAttachments } from '../ticket/message/rules.ts';
+import { withArticles } from './articles.ts';
 import { commandIn, isGreeting, positionIn, yesOrNo } from './commands.ts';
 import {
+  addTo,
   asksForSite,
   choicesOf,
   type DialogueContext,
@@ -229,8 +231,8 @@ const read = (state: ChatState, input: ChatInput, context: DialogueContext): Mov
     return handOver({ ...state, draft: extended(draftOf(state, context), text) }, context);
   if (command) return choose(state, command, context);
   // A draft ends with the question about its impact anyway.
-  if (verdict === 'unsure' && step === 'idle' && files.length === 0 && !context.hasEmergency)
-    return askIfDown(state, text, context);
+  const mayAsk = step === 'idle' && files.length === 0 && !context.hasEmergency;
+  if (mayAsk && verdict === 'unsure' && isWorthAsking(text)) return askIfDown(state, text, context);
   return (isDrafting(state) ? continueDraft : readIdle)(state, text, files, context);
 };
 
@@ -266,25 +268,11 @@ const delivered = (
 
 export const reduce = (state: ChatState, event: DialogueEvent, context: DialogueContext): Move => {
   const { t } = context;
-  const addTo = (no: string | undefined): Choice[] =>
-    no ? [{ id: `add:${no}`, label: t('choice.add', { no }) }] : [];
   switch (event.kind) {
     case 'input':
       return read(state, event, context);
-    case 'articles': {
-      const { articles } = event;
-      const others = [...choicesOf(t, 'open'), ...addTo(state.ticket), ...choicesOf(t, 'person')];
-      if (articles.length === 0) return say({ ...state, choices: others }, t('unknown'));
-      if (articles[0]?.excerpt === undefined) {
-        const titles = articles.map(({ no }) => ({ id: `read:${no}`, label: t('choice.read', { no }) }));
-        return {
-          state: { ...state, choices: [...others, ...titles] },
-          replies: [{ text: t('related'), articles }],
-        };
-      }
-      const choices = [...choicesOf(t, 'solved'), ...others];
-      return { state: { ...state, choices }, replies: [{ text: t('found'), articles }] };
-    }
+    case 'articles':
+      return withArticles(state, event.articles, context);
     case 'statuses': {
       const { text, open: no } = event;
       if (state.step === 'person') return say(state, text);
@@ -293,7 +281,7 @@ export const reduce = (state: ChatState, event: DialogueEvent, context: Dialogue
         return { ...move, replies: [{ text }, ...move.replies] };
       }
       const talk = no ? [{ id: `talk:${no}`, label: t('choice.talk', { no }) }] : [];
-      const choices = [...(state.draft ? addTo(no) : talk), ...idle(state, t).choices];
+      const choices = [...(state.draft ? addTo(no, t) : talk), ...idle(state, t).choices];
       return say({ ...state, choices }, text);
     }
     case 'located':

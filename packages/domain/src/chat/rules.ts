@@ -35,7 +35,8 @@ export type Severity = keyof typeof severities;
 export const severityNames = ['user', 'department', 'blocked', 'down'] as const satisfies Severity[];
 
 export type Choice = { id: string; label: string };
-export type Citation = { no: string; title: string; excerpt?: string };
+/** `excerpt` is the text of a quoted article, and `passage` the part of another that matches the question. */
+export type Citation = { no: string; title: string; excerpt?: string; passage?: string };
 export type Reply = { text: string; articles?: Citation[] };
 
 export type Draft = {

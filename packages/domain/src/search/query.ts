@@ -1,4 +1,6 @@
 /** Turns a search text into weighted clauses. It has no operators: every character is literal. */
+import { impliedTerms } from './spoken.ts';
+import { characterWeights, commonWeight, weightOfWord } from './stop-words.ts';
 import { gramsOf, isCode, joiner, numberTerm, stem, tokensOf } from './terms.ts';
 
 export type Clause = {
@@ -18,16 +20,24 @@ export type Clause = {
 /** The rest of a longer text is ignored. */
 const maxCharacters = 2_000;
 const maxTerms = 160;
+/** The start of a text says what it is about. In a longer one, most spoken forms would match by chance. */
+const maxSpoken = 120;
 /** A longer text is ranked by its bigrams alone: single characters have the longest posting lists. */
 const maxRankOnly = 48;
 
-const hanClauses = (run: string[]): Clause[] =>
+/** A typed word of two characters gives three clauses, so it still counts about twice as much. */
+const impliedWeight = 1.4;
+
+/** A bigram that is half a stop word may still be a term, as 在途 is. */
+const hanClauses = (run: string[], weights: number[]): Clause[] =>
   run.flatMap((character, i): Clause[] => {
-    const single = { terms: [character], weight: 1, pattern: character };
+    const [before = 0, weight = 0] = [weights[i - 1], weights[i]];
+    const single = { terms: [character], weight, pattern: character };
     if (run.length === 1) return [single];
     const bigram = `${run[i - 1]}${character}`;
+    const ofBigram = i === 0 || before + weight === 0 ? 0 : Math.max(commonWeight, Math.min(before, weight));
     return [
-      ...(i > 0 ? [{ terms: [bigram], weight: 1, pattern: bigram }] : []),
+      { terms: [bigram], weight: ofBigram, pattern: bigram },
       { ...single, rankOnly: true },
     ];
   });
@@ -70,16 +80,48 @@ const latinClauses = (original: string[], alone: boolean): Clause[] => {
   ];
 };
 
+const tokenClauses = (text: string, words: 'weighted' | 'equal'): Clause[] =>
+  tokensOf(text)
+    .flatMap((token, _, { length }) => {
+      if ('han' in token)
+        return hanClauses(
+          token.han,
+          words === 'equal' ? token.han.map(() => 1) : characterWeights(token.han),
+        );
+      const factor = words === 'equal' ? 1 : weightOfWord(token.parts.join('-'));
+      return latinClauses(token.parts, length === 1).map((one) => ({ ...one, weight: one.weight * factor }));
+    })
+    .filter(({ weight }) => weight > 0);
+
 /** A question is in the asker's own words, so a text that shares only single characters with it may still answer it. */
 export const isQuestion = (text: string): boolean =>
   text.length >= 8 &&
-  /[?？吗呢]\s*$|怎么|怎样|如何|为什么|为何|什么|哪|能不能|是否/.test(text.slice(0, maxCharacters));
-
-export const clausesOf = (text: string): Clause[] => {
-  const tokens = tokensOf(text.slice(0, maxCharacters));
-  const all = tokens.flatMap((token) =>
-    'han' in token ? hanClauses(token.han) : latinClauses(token.parts, tokens.length === 1),
+  tokensOf(text.slice(0, maxCharacters)).some(
+    (token) => 'han' in token && characterWeights(token.han).includes(0),
   );
+
+const wordsOf = (text: string): Clause[] =>
+  tokenClauses(text, 'equal').filter(({ rankOnly, variant }) => !rankOnly && !variant);
+
+/** Matches a whole term. */
+const termClause = (term: string, weight: number): Clause => ({
+  terms: wordsOf(term).flatMap((word) => word.terms),
+  weight,
+  pattern: tokensOf(term)
+    .flatMap((token) => ('han' in token ? token.han.join('') : token.parts))
+    .join('[^\\p{L}]{0,3}'),
+});
+
+export const clausesOf = (whole: string): Clause[] => {
+  const text = whole.slice(0, maxCharacters);
+  const weighted = tokenClauses(text, 'weighted');
+  // A query of stop words alone means those words.
+  const typed = weighted.length > 0 ? weighted : tokenClauses(text, 'equal');
+  // The implied terms come first, so that the limit on a long text does not cut them off.
+  const all = [
+    ...impliedTerms(text.slice(0, maxSpoken)).map((term) => termClause(term, impliedWeight)),
+    ...typed,
+  ];
   const long = all.filter((clause) => clause.rankOnly).length > maxRankOnly;
   const unique = new Map<string, Clause>();
   let terms = 0;
@@ -99,21 +141,14 @@ export type Alternative = { typed: string; other: string };
 
 const maxAlternatives = 32;
 
-const wordsOf = (text: string): Clause[] =>
-  clausesOf(text).filter(({ rankOnly, variant }) => !rankOnly && !variant);
-
 /** Adds each alternative as a variant of every word that it stands for. */
 export const withAlternatives = (
   clauses: readonly Clause[],
   alternatives: readonly Alternative[],
 ): Clause[] => {
   const added = alternatives.slice(0, maxAlternatives).flatMap(({ typed, other }) => {
-    const terms = wordsOf(other).flatMap((word) => word.terms);
-    const pattern = tokensOf(other)
-      .flatMap((token) => ('han' in token ? token.han.join('') : token.parts))
-      .join('[^\\p{L}]{0,3}');
-    const clause: Clause = { terms, pattern, weight: 0.7, variant: true, alternative: true };
-    return terms.length === 0 ? [] : wordsOf(typed).map((word) => ({ after: word.pattern, clause }));
+    const clause: Clause = { ...termClause(other, 0.7), variant: true, alternative: true };
+    return clause.terms.length === 0 ? [] : wordsOf(typed).map((word) => ({ after: word.pattern, clause }));
   });
   return clauses.flatMap((word) => [
     word,

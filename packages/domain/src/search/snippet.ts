@@ -30,7 +30,8 @@ export type Matcher = {
 
 const isLowSurrogate = (text: string, at: number): boolean => (text.charCodeAt(at) & 0xfc00) === 0xdc00;
 
-const excerpt = (text: string, hitAt: number, hitEnd: number): string => {
+/** One line of about `snippetLength` characters around a range of the text. */
+export const excerpt = (text: string, hitAt: number, hitEnd: number): string => {
   let from = hitAt < 2 * lead ? 0 : hitAt - lead;
   // Starts after a space rather than inside a word.
   const space = from === 0 ? -1 : text.slice(from, Math.min(hitAt, from + 12)).indexOf(' ');

@@ -44,6 +44,20 @@ export const passagesOfEvent = (event: SearchedEvent): Passage[] => {
   return textsOf(event).map((text) => ({ text, internal: !shown.includes(text) }));
 };
 
+/** What the vendor wrote to the customer in an event with these passages. */
+export const replyIn = ({ actor }: SearchedEvent, passages: readonly Passage[]): string =>
+  actor.kind === 'person' || actor.kind === 'key'
+    ? passages.flatMap(({ text, internal }) => (internal ? [] : text)).join('\n')
+    : '';
+
+/** The events whose reply can stand for a ticket's answer, the best last. */
+export const answerKinds: readonly TicketEvent['kind'][] = [
+  'responded',
+  'update-posted',
+  'resolved',
+  'fix-proposed',
+];
+
 export const searchedFields = [
   'title',
   'description',

@@ -266,7 +266,7 @@ test('a solved ticket becomes a draft without its notes, and is suggested for th
   const article = await published({ title: proposed.content.title, body: '补录生物指示剂结果', ticket: no });
   const next = await open({ title: '灭菌批次放行不了', description: '今天上午开始的，比较着急' });
   expect(await get('agent', `/v1/tickets/${next}/similar`)).toMatchObject({
-    tickets: [{ no }],
+    tickets: [{ no, snippet: '请重试' }],
     articles: [{ no: article.no }],
   });
   const suggested = async (q) =>

@@ -12,6 +12,8 @@ import type { StoreContext } from '../core/context.ts';
 import type { Page } from '../core/page.ts';
 import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
+import { addLesson } from '../search/lessons.ts';
+import { queueForIndex } from '../search/queue.ts';
 import { numberAllocator } from '../ticket/number.ts';
 import { listArticles, readable } from './list.ts';
 import type { ArticleRows } from './row.ts';
@@ -99,6 +101,11 @@ export const articleRepository = (context: StoreContext): ArticleRepository => {
         const _id = `${tenant}/${id}`;
         if (await rows.articleVotes.findOne({ _id }, { session })) return;
         await rows.articleVotes.insertOne({ _id, tenant, no }, { session });
+        // A customer could otherwise choose the words by which everybody finds the article.
+        if (ticket !== undefined && scope.customer === undefined) {
+          await addLesson(rows, { tenant, article: no, ticket }, session);
+          await queueForIndex(rows, session, [{ tenant, kind: 'article', no }]);
+        }
         const event = {
           type: 'article-vote',
           id,

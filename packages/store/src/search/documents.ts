@@ -1,8 +1,11 @@
 /** Reads the searchable text of tickets and articles from their own collections. The index holds no text. */
+import { articleNumbersIn } from '@perennial/domain/article/rules';
 import {
+  answerKinds,
   type Passage,
   passagesOfEvent,
   passagesOfRecord,
+  replyIn,
   type SearchedEvent,
   type SearchedRecord,
   searchedFields,
@@ -10,6 +13,7 @@ import {
 import type { Collections } from '../core/collections.ts';
 import { type TicketRow, ticketKey } from '../ticket/row.ts';
 import { foldedText } from './folded-text.ts';
+import { learnedFrom } from './lessons.ts';
 import type { DocumentRef } from './row.ts';
 
 /** Who may find a document. `removed` hides the older versions of one that no longer exists. */
@@ -19,7 +23,17 @@ export type Access = {
   openedAt: number;
 };
 
-export type SearchDocument = DocumentRef & Access & { title: string; numbers: string[]; passages: Passage[] };
+export type SearchDocument = DocumentRef &
+  Access & {
+    title: string;
+    numbers: string[];
+    passages: Passage[];
+    /** Of a ticket: the vendor's answer, and the articles that the vendor's replies name. */
+    answer?: string;
+    cited?: string[];
+    /** Of an article: words that find it but are never shown; see `lessons.ts`. */
+    learned?: string[];
+  };
 
 /** Of a longer ticket, the newest messages are searched. The limit applies to public and internal text separately. */
 export const maxDocumentLength = 300_000;
@@ -92,8 +106,9 @@ const readTickets = async (
           ...(record.imported ? [record.imported.id, ...(record.imported.aliases ?? [])] : []),
         ],
         passages: passagesOfRecord(record),
+        cited: [],
       };
-      return [record.no, { document, used: { public: 0, internal: 0 } }];
+      return [record.no, { document, used: { public: 0, internal: 0 }, answerRank: -1 }];
     }),
   );
   const events = rows.events
@@ -113,9 +128,18 @@ const readTickets = async (
     current = no;
     if (event.data.via === 'email') withMail.add(no);
     const ticket = documents.get(no);
-    for (const passage of passagesOfEvent(event)) {
+    if (!ticket) continue;
+    const passages = passagesOfEvent(event);
+    const reply = replyIn(event, passages);
+    const answerRank = reply === '' ? -1 : answerKinds.indexOf(event.kind);
+    if (answerRank > ticket.answerRank) {
+      ticket.answerRank = answerRank;
+      ticket.document.answer = reply;
+    }
+    ticket.document.cited?.push(...articleNumbersIn(reply));
+    for (const passage of passages) {
       const audience = passage.internal ? 'internal' : 'public';
-      if (!ticket || ticket.used[audience] >= maxDocumentLength) continue;
+      if (ticket.used[audience] >= maxDocumentLength) continue;
       ticket.used[audience] += passage.text.length;
       length += passage.text.length;
       ticket.document.passages.push(passage);
@@ -141,7 +165,12 @@ const readArticles = async (
   const found = await rows.searchArticles
     .find({ _id: { $in: numbers.map((no) => `${tenant}/${no}`) } })
     .toArray();
-  return found.map(({ no, title, text, visibility }) => ({
+  const lessons = await learnedFrom(
+    rows,
+    tenant,
+    found.flatMap(({ tickets = [] }) => tickets),
+  );
+  return found.map(({ no, title, text, visibility, tickets = [] }) => ({
     kind: 'article',
     no,
     title,
@@ -150,6 +179,7 @@ const readArticles = async (
     openedAt: 0,
     numbers: [no],
     passages: [{ text: text.slice(0, maxDocumentLength), internal: false }],
+    learned: tickets.flatMap((ticket) => lessons.get(ticket) ?? []),
   }));
 };
 

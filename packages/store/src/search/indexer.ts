@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import type { StoreContext } from '../core/context.ts';
 import { counterOf, newestNumbers, ticketNo } from '../ticket/number.ts';
 import { keyOf, readDocuments } from './documents.ts';
+import { learnFrom } from './lessons.ts';
 import { mergeSegments, type Run, runToMerge, type Writer } from './merge.ts';
 import { markIndexed, pendingChanges, pendingTenants } from './pending.ts';
 import { bytesIn } from './postings.ts';
@@ -50,7 +51,20 @@ export const indexer = ({ rows, transact }: StoreContext, stored: SegmentRows): 
     refs: DocumentRef[],
   ): Promise<{ segments: SegmentRef[]; postponed: DocumentRef[] }> => {
     if (refs.length === 0) return { segments, postponed: [] };
-    const { table, buckets } = invert(await readDocuments(rows, tenant, refs, batchLength));
+    const documents = await readDocuments(rows, tenant, refs, batchLength);
+    const taught = await learnFrom(
+      rows,
+      tenant,
+      documents.filter(({ kind }) => kind === 'ticket'),
+    );
+    const { table, buckets } = invert([
+      ...documents.filter(({ kind, no }) => kind === 'ticket' || !taught.includes(no)),
+      ...(await readDocuments(
+        rows,
+        tenant,
+        taught.map((no) => ({ kind: 'article', no })),
+      )),
+    ]);
     await stored.write(tenant, segment, 0, buckets);
     await stored.writeTable(tenant, segment, table);
     const added = {

@@ -12,8 +12,8 @@ export type SearchQuery = {
   exclude?: string;
   /** Leaves out results that match less than this share of the query, from 0 to 1. Rare terms count more. */
   minCoverage?: number;
-  /** False returns empty snippets. */
-  snippets?: boolean;
+  /** A ticket's snippet is its answer, if it has one. Default: the passage that matches. */
+  snippet?: 'answer';
   /** Also returns the matched words that differ from the query, such as synonyms. */
   matches?: boolean;
 };

@@ -1,7 +1,7 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Clause, clausesOf, isQuestion, withAlternatives } from '@perennial/domain/search/query';
 import { simplify } from '@perennial/domain/search/simplify';
-import { type Matcher, matcherOf } from '@perennial/domain/search/snippet';
+import { excerpt, type Matcher, matcherOf } from '@perennial/domain/search/snippet';
 import { synonymsIn } from '@perennial/domain/search/synonyms';
 import type { Collections } from '../core/collections.ts';
 import { hiddenFrom } from '../ticket/readers.ts';
@@ -102,6 +102,7 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
     const unreadable = reader.tickets ? await hiddenFrom(rows, scope) : new Set<string>();
     const { keys, weights } = await rankCurrent(scope, query, clauses, reader, unreadable);
     const matcher = matcherOf(clauses, weights, simplify);
+    const asks = isQuestion(query.q);
     const hits: SearchHit[] = [];
     for (let from = 0; from < keys.length && hits.length < query.limit; from += query.limit) {
       // The index may lag, so access and the match are checked again on the document itself.
@@ -110,15 +111,26 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
         scope.tenant,
         keys.slice(from, from + query.limit).map(refOf),
       )) {
-        const { kind, no, title, numbers, passages, state, customer, openedAt } = document;
+        const {
+          kind,
+          no,
+          title,
+          numbers,
+          passages,
+          state,
+          customer,
+          openedAt,
+          answer,
+          learned = [],
+        } = document;
         const texts = passages
           .filter(({ internal }) => !internal || scope.customer === undefined)
           .map(({ text }) => text);
-        const isMatch = [title, ...numbers, ...texts].some((text) => matcher.test(text, isQuestion(query.q)));
+        const isMatch = [title, ...numbers, ...texts, ...learned].some((text) => matcher.test(text, asks));
         if (!admits(reader, state, customer, openedAt) || !isMatch) continue;
         const snippet =
-          query.snippets === false
-            ? ''
+          query.snippet === 'answer' && answer
+            ? excerpt(answer, 0, 0)
             : matcher.snippet([...(texts.length > 0 ? texts : ['']), ...numbers.slice(1)]);
         const matches = query.matches ? otherMatches(matcher, given.q, `${title}\n${snippet}`) : [];
         hits.push({ kind, no, title, snippet, ...(matches.length > 0 && { matches }) });

@@ -34,9 +34,9 @@ export const putArticleDocument = async (
   article: ArticleDocument,
 ): Promise<void> => {
   const { tenant, no, title, text, visibility } = article;
-  await rows.searchArticles.replaceOne(
+  await rows.searchArticles.updateOne(
     { _id: `${tenant}/${no}` },
-    { tenant, no, title, text, visibility },
+    { $set: { tenant, no, title, text, visibility } },
     { session, upsert: true },
   );
   await queueForIndex(rows, session, [{ tenant, kind: 'article', no }]);

@@ -3,7 +3,8 @@ import type { Clause } from '@perennial/domain/search/query';
 import { decodeTerm, hashOf } from './postings.ts';
 import type { Table } from './table.ts';
 
-const k1 = 1.2;
+/** Above the usual 1.2, so that a word in a title, which counts three times, is worth nearly two in the text. */
+const k1 = 2;
 const b = 0.75;
 /** The share of a question's single characters, by weight, that makes a document a result. */
 const minCharacters = 0.15;
@@ -160,8 +161,9 @@ export const rank = (
       found += tally.count;
     }
     const idf = Math.log(1 + (documents - found + 0.5) / (found + 0.5));
+    const wordWeight = idf * Math.min(1, clause.weight);
     if (!clause.rankOnly && (!clause.variant || words.word === 0))
-      Object.assign(words, { word: words.word + 1, wordWeight: idf, totalWeight: words.totalWeight + idf });
+      Object.assign(words, { word: words.word + 1, wordWeight, totalWeight: words.totalWeight + wordWeight });
     const weight = clause.weight * (clause.alternative ? Math.min(idf, words.wordWeight) : idf);
     if (clause.rankOnly) words.characterWeight += weight;
     const scoring = {

@@ -68,5 +68,5 @@ export type IndexJob = Pick<PendingChange, '_id' | 'tenant' | 'purge'> & {
   createdAt: number;
 };
 
-/** `{tenant}/{no}`. */
-export type SearchArticleRow = ArticleDocument & { _id: string };
+/** `{tenant}/{no}`. `tickets` are those that it has answered, the newest last. */
+export type SearchArticleRow = ArticleDocument & { _id: string; tickets?: string[] };

@@ -30,7 +30,7 @@ export const invert = (
     publicLengths: [],
   };
   const occurrences = occurrenceList();
-  documents.forEach(({ title, numbers, passages }, position) => {
+  documents.forEach(({ title, numbers, passages, learned = [] }, position) => {
     const counter = (weight: number, internal: boolean) => (term: string) => {
       const hash = hashOf(term);
       if (!only || only.has(hash))
@@ -43,6 +43,9 @@ export const invert = (
     const lengths = { public: 1 + forEachTerm(simplify(title), counter(titleWeight, false)), internal: 0 };
     for (const { text, internal } of passages)
       lengths[internal ? 'internal' : 'public'] += forEachTerm(simplify(text), counter(1, internal));
+    // Without their single characters and their length, so that a much-used article neither matches everything nor loses rank.
+    const addLearned = counter(1, false);
+    for (const text of learned) forEachTerm(simplify(text), (term) => term.length > 1 && addLearned(term));
     table.lengths.push(lengths.public + lengths.internal);
     table.publicLengths.push(lengths.public);
   });

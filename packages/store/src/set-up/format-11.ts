@@ -28,8 +28,9 @@ const completeOpenings = async ({ rows }: StoreContext): Promise<void> => {
     );
 };
 
-/** Each record type's index by customer has gained the sort key. */
-const dropCustomerIndexes = async ({ rows }: StoreContext): Promise<void> => {
+/** Each record type's index by customer has gained the sort key, and that of the searched articles their tickets. */
+const dropShorterIndexes = async ({ rows }: StoreContext): Promise<void> => {
+  await dropIndexIfPresent(rows.searchArticles, 'tenant_1');
   const dropped = perRecordType(async (type, collection) => {
     const name = `tenant_1_${type.name}.${type.customerPath ?? 'customer'}_1`;
     await dropIndexIfPresent(rows[collection], name);
@@ -46,5 +47,5 @@ export const migrateToFormat11 = async (context: StoreContext): Promise<void> =>
   await dropEachDatabase(context);
   await completeTickets(context);
   await completeOpenings(context);
-  await dropCustomerIndexes(context);
+  await dropShorterIndexes(context);
 };

@@ -2,7 +2,7 @@
 
 import type { Level } from '../../ticket/rules.ts';
 import { onlySoundsWide, reportsCrash, saysSystemIsDown } from './bounds.ts';
-import { clausesOf, plainText } from './clauses.ts';
+import { type Clause, clausesOf, plainText } from './clauses.ts';
 import { isTrouble, type OutageVerdict, verdictOf } from './grammar.ts';
 import { featuresOf, likelihoodOf } from './likelihood.ts';
 import type { Role } from './roles.ts';
@@ -32,22 +32,44 @@ const passagesOf = (plain: string): string[] => {
 export const mentionsTrouble = (text: string): boolean =>
   clausesOf(plainText(text)).some((clause) => isTrouble(clause) || clause.has('urgent'));
 
-export const judgeOutage = (text: string): OutageVerdict => {
-  const plain = plainText(text);
+const readPassages = (plain: string): { clauses: Clause[]; likelihood: number; isLong: boolean } => {
   const passages = passagesOf(plain).map((passage) => {
     const clauses = clausesOf(passage);
     return { clauses, likelihood: likelihoodOf(featuresOf(passage, clauses), weights) };
   });
-  const likelihood = Math.max(...passages.map((passage) => passage.likelihood));
-  const clauses = passages.flatMap((passage) => passage.clauses);
+  return {
+    clauses: passages.flatMap((passage) => passage.clauses),
+    likelihood: Math.max(...passages.map((passage) => passage.likelihood)),
+    isLong: passages.length > 1,
+  };
+};
+
+export const judgeOutage = (text: string): OutageVerdict => {
+  const plain = plainText(text);
+  const { clauses, likelihood, isLong } = readPassages(plain);
   const stated = verdictOf(clauses);
-  const isLong = passages.length > 1;
   const isOnlySupposed = clauses.some((clause) => clause.has('supposed')) && !clauses.some(isTrouble);
   // Another passage may say that it is over.
   if (likelihood >= pagesFrom[stated] && !(isLong && stated === 'none') && !onlySoundsWide(plain))
     return 'outage';
   if (stated === 'outage' || saysSystemIsDown(plain) || reportsCrash(clauses)) return 'unsure';
   return likelihood >= (isLong || isOnlySupposed ? weakUnsureFrom : unsureFrom) ? 'unsure' : 'none';
+};
+
+const outageRoles: readonly Role[] = ['system', 'everyone', 'crash', 'halt', 'noAccess'];
+/** In letters. So short a remark about the system names nothing that an article could answer. */
+const vagueLength = 36;
+const worthAskingFrom = { withOutageWords: 0.2, without: 0.75 };
+
+/** Whether a doubtful message has enough signs of an outage to ask its writer before anything else. */
+export const isWorthAsking = (text: string): boolean => {
+  const plain = plainText(text);
+  const { clauses, likelihood } = readPassages(plain);
+  if (verdictOf(clauses) === 'outage' || saysSystemIsDown(plain)) return true;
+  const has = (role: Role): boolean => clauses.some((clause) => clause.has(role));
+  if (has('system') && !has('part') && lengthOf(plain) <= vagueLength) return true;
+  const hasOutageWords = outageRoles.some(has) && (has('everyone') || !has('limited'));
+  return likelihood >= worthAskingFrom[hasOutageWords ? 'withOutageWords' : 'without'];
 };
 
 const goesOn = /还是|仍|依[然旧]|又不|\b(?:still|again)\b/;

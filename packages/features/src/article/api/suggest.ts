@@ -2,9 +2,10 @@
 
 import { may } from '@perennial/domain/access/policy';
 import { articleFromTicket } from '@perennial/domain/article/from-ticket';
-import { imageTypes } from '@perennial/domain/article/rules';
+import { imageTypes, isPublic } from '@perennial/domain/article/rules';
 import { suggestionQuery } from '@perennial/domain/article/suggestion-query';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { answersSurely } from '@perennial/domain/chat/sure';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { attachmentsOf, maxAttachments } from '@perennial/domain/ticket/message/rules';
@@ -12,7 +13,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { msg } from '@perennial/messages/message';
 import { list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { missDays } from '@perennial/store/article/search-misses';
+import { missDays, type SearchMiss } from '@perennial/store/article/search-misses';
 import { everyItem } from '@perennial/store/every-item';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
@@ -43,6 +44,20 @@ const imagesIn = async (
     .slice(0, maxAttachments);
 };
 
+/** Without the searches that an article has answered since. Customers' searches need a public one. */
+const openGaps = async (store: Store, scope: Scope): Promise<SearchMiss[]> => {
+  const misses = await store.searchMisses.list(scope, 100);
+  const synonyms = await store.search.synonyms(scope.tenant);
+  const isOpen = async ({ query: q, byCustomers }: SearchMiss): Promise<boolean> => {
+    const [hit] = await store.search.query(scope, { q, kind: 'article', limit: 1 });
+    if (!hit || !answersSurely(q, { title: hit.title, text: hit.snippet }, synonyms)) return true;
+    const article = await store.articles.get(scope, hit.no);
+    return !article || (byCustomers > 0 && !isPublic(article));
+  };
+  const open = await Promise.all(misses.map(isOpen));
+  return misses.filter((_, i) => open[i]);
+};
+
 export const suggestionRoutes: Routes = (app, { store }) => {
   route(app, {
     method: 'get',
@@ -65,6 +80,7 @@ export const suggestionRoutes: Routes = (app, { store }) => {
     path: '/v1/tickets/:no/similar',
     permission: 'ticket.read',
     summary: 'List solved tickets and articles that resemble a ticket',
+    description: 'A ticket’s `snippet` is the start of its answer.',
     tag,
     response: similarSchema,
     handle: async (c, { respond }) => {
@@ -72,7 +88,7 @@ export const suggestionRoutes: Routes = (app, { store }) => {
       const { no, title, description } = (await findTicket(store, scope, c.req.param('no'))).record;
       const query = { ...suggestionQuery(`${title}\n${description}`), exclude: no };
       const [tickets, articles] = await Promise.all([
-        store.search.query(scope, { ...query, kind: 'ticket', solvedOnly: true }),
+        store.search.query(scope, { ...query, kind: 'ticket', solvedOnly: true, snippet: 'answer' }),
         may(scope, 'article.read') ? store.search.query(scope, { ...query, kind: 'article' }) : [],
       ]);
       return respond({ tickets, articles });
@@ -108,6 +124,6 @@ export const suggestionRoutes: Routes = (app, { store }) => {
     summary: `List the 100 most frequent searches of the last ${missDays} days that found nothing`,
     tag,
     response: list(missSchema),
-    handle: async (c, { respond }) => respond({ items: await store.searchMisses.list(c.var.scope, 100) }),
+    handle: async (c, { respond }) => respond({ items: await openGaps(store, c.var.scope) }),
   });
 };

@@ -1,5 +1,6 @@
 /** Carries out what the dialogue asks for. Everything that writes goes through the inbound port, and is safe to repeat. */
 
+import { suggestionQuery } from '@perennial/domain/article/suggestion-query';
 import type { Action, DialogueEvent } from '@perennial/domain/chat/dialogue';
 import type { Turn } from '@perennial/domain/chat/rules';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
@@ -8,12 +9,12 @@ import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, openStates } from '@perennial/domain/ticket/rules';
 import { chatMessages } from '@perennial/messages/chat';
+import { findAnswer, quoteArticle } from '../../article/queries/find-answer.ts';
 import { type InboundDeps, isRefusal } from '../../inbound/actions/deps.ts';
 import { receiveInbound } from '../../inbound/actions/receive.ts';
 import { statusOf, statusText } from '../../inbound/actions/status.ts';
 import { agentReplies } from './agent-replies.ts';
 import { type Chat, originOf, refOf, scopeOf } from './chat.ts';
-import { findAnswer, quoteArticle } from './find-answer.ts';
 import { locate } from './locate.ts';
 
 /** The turn that is being taken, and those before it. */
@@ -124,10 +125,13 @@ export const act = async (
 ): Promise<DialogueEvent> => {
   switch (action.kind) {
     case 'search': {
-      const articles = await findAnswer(deps.store, scopeOf(chat), action.question);
-      // Authors see these as the articles that are missing.
-      if (articles[0]?.excerpt === undefined)
-        await deps.store.searchMisses.record(scopeOf(chat), action.question);
+      const scope = scopeOf(chat);
+      const [articles, suggested] = await Promise.all([
+        findAnswer(deps.store, scope, action.question),
+        deps.store.search.query(scope, { ...suggestionQuery(action.question), kind: 'article', limit: 1 }),
+      ]);
+      // Authors see these as the articles that are missing. One that shares only a stray character does not fill the gap.
+      if (suggested.length === 0) await deps.store.searchMisses.record(scope, action.question);
       return { kind: 'articles', articles };
     }
     case 'locate':

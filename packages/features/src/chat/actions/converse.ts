@@ -21,8 +21,8 @@ export const asText = ({ replies, state }: Pick<Turn, 'replies' | 'state'>, t: C
   if (replies.length === 0) return [];
   const body = replies.flatMap(({ text, articles = [] }) => [
     text,
-    ...articles.map(
-      ({ no, title, excerpt }) => `[${no}] ${title}${excerpt ? `\n${withinBytes(excerpt, 1_200)}` : ''}`,
+    ...articles.map(({ no, title, excerpt, passage = '' }) =>
+      `[${no}] ${title}\n${excerpt ? withinBytes(excerpt, 1_000) : withinBytes(passage, 180)}`.trim(),
     ),
   ]);
   const numbered = state.choices.map(({ label }, i) => `${i + 1}. ${withinBytes(label, 90)}`);

@@ -73,9 +73,25 @@ const reply = (no: string, text: string, visibility = 'public') => {
 test('when unsure it offers a title, and quotes the article only on request', async () => {
   const chat = await aChat();
   const { lines, choices } = await chat.say('Cancel the reprint of a label');
-  expect(lines.at(-1).articles).toEqual([{ no: expect.any(String), title: 'Reprint a label' }]);
+  expect(lines.at(-1).articles).toEqual([
+    { no: expect.any(String), title: 'Reprint a label', passage: expect.stringMatching(/^Choose Reprint/) },
+  ]);
   const { json } = await chat.post({ choice: choices.at(-1).id });
   expect(json.lines.at(-1).articles[0].excerpt).toMatch(/^Choose Reprint/);
+});
+
+test('only a question that no article comes close to is listed as a gap, until an article answers it', async () => {
+  const chat = await aChat();
+  for (const question of ['Cancel the reprint of a label', 'Calibrate the torque wrench'])
+    await chat.say(question);
+  const gaps = async () => (await desk.li.get('/search-misses')).json.items.map(({ query }) => query);
+  expect(await gaps()).toEqual(['calibrate the torque wrench']);
+  const article = { title: 'Calibrate a torque wrench', body: 'Use the gauge.', visibility: 'public' };
+  const { no } = (await desk.li.post('/articles', article)).json;
+  await desk.li.post(`/articles/${no}/submit`, { rev: 1 });
+  expect(await gaps()).toHaveLength(1);
+  await desk.world.as('lead', 'POST', `/v1/articles/${no}/publish`, { body: { rev: 2 } });
+  expect(await gaps()).toEqual([]);
 });
 
 test('it cites an article, says when it has none, and opens a ticket with the ERP’s context', async () => {

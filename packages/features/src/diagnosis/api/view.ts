@@ -11,7 +11,7 @@ import { checkKinds, faultClasses, levels, ticketStates } from '@perennial/domai
 import { locales } from '@perennial/messages/translate';
 import { instant, model, type ViewOf } from '@perennial/service-kit/response';
 import { z } from 'zod';
-import { findAnswer, publicArticles } from '../../chat/actions/find-answer.ts';
+import { findAnswer, publicArticles } from '../../article/queries/find-answer.ts';
 import { vendorScope } from '../../inbound/actions/deps.ts';
 import { statusOf } from '../../inbound/actions/status.ts';
 import type { Store } from '../../store.ts';
@@ -67,7 +67,7 @@ export const articlesFor = async (store: Store, scope: Scope, { note, symptom, m
     symptom === 'other' ? [] : locales.map((locale) => diagnosisMessages(locale)(`keywords.${symptom}`));
   const [answers, related] = await Promise.all([
     note ? findAnswer(store, scope, note) : [],
-    keywords.length > 0 ? publicArticles(store, scope, keywords.join(' ')) : [],
+    keywords.length > 0 ? publicArticles(store, scope, { q: keywords.join(' '), limit: 8 }) : [],
   ]);
   const all = [
     ...answers,

@@ -1,11 +1,16 @@
 /** What sets the acknowledgement of a new ticket apart from other notifications. */
 
 import { outageToken } from '@perennial/channels/email/trace';
+import type { Citation } from '@perennial/domain/chat/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { questionsForRequester, takesOutageConfirmation } from '@perennial/domain/ticket/outage';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';
+import { findAnswer } from '../../article/queries/find-answer.ts';
 import type { Store } from '../../store.ts';
 import type { Notice } from './table.ts';
+
+const maxQuestion = 200;
 
 /** A program's mail is not acknowledged, because the program might answer that. */
 export const isUnanswered = async (
@@ -27,3 +32,18 @@ export const outageLinkOf = (
   (takesOutageConfirmation(record) || questionsForRequester(record).length > 0)
     ? `${consoleUrl}/hooks/outage/${record.tenant}/${outageToken(ringOf(master).active, record.tenant, record.no)}`
     : undefined;
+
+/** The article that the chat would have quoted for the subject of a mailed ticket, or else for its first lines. */
+export const articleForReceipt = async (
+  store: Pick<Store, 'search' | 'articles'>,
+  { tenant, customer, no, channel, level, title, description }: TicketRecord,
+): Promise<Citation | undefined> => {
+  if (channel !== 'email' || level === 'P1') return undefined;
+  const actor = { id: 'contact', kind: 'customer', role: 'customer' } as const;
+  const scope: Scope = { tenant, customer, actor, requestId: `notices/${no}` };
+  const questions = new Set([title, description.slice(0, maxQuestion)]);
+  const answers = await Promise.all(
+    Array.from(questions, (question) => findAnswer(store, scope, question, 1)),
+  );
+  return answers.flat().find(({ excerpt }) => excerpt !== undefined);
+};

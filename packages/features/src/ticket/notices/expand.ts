@@ -5,6 +5,7 @@ import { eventText, type NameOf } from '@perennial/compose/notice';
 import { staffNoticeText } from '@perennial/compose/staff-notice';
 import { ticketLetter, ticketSubject } from '@perennial/compose/ticket-letter';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
+import type { Citation } from '@perennial/domain/chat/rules';
 import { invitesPublicReply } from '@perennial/domain/notice/public-reply';
 import { customerAudiences } from '@perennial/domain/notice/rules';
 import { type ContactRows, replyReaders } from '@perennial/domain/notice/subscribers';
@@ -20,7 +21,7 @@ import type { Notice } from '@perennial/store/notice/port';
 import type { Delivery } from '@perennial/store/ports';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { ticketLinkOf } from '../link/url.ts';
-import { outageLinkOf } from './acknowledgement.ts';
+import { articleForReceipt, outageLinkOf } from './acknowledgement.ts';
 import { cardOf } from './chat.ts';
 import { namesOf } from './names-of.ts';
 import {
@@ -51,6 +52,8 @@ type Context = {
   customerName: string;
   nameIn: (locale: Locale) => NameOf;
   page: string;
+  /** For the receipt. */
+  article: Citation | undefined;
 };
 
 /** Null where the field holds only a default. */
@@ -83,7 +86,7 @@ const webhookPayload = ({ event, record, workflowId }: Notice, intakeUrl: string
 });
 
 const customerText = (
-  { deps, ticket, contacts, nameIn, page }: Context,
+  { deps, ticket, contacts, nameIn, page, article }: Context,
   { event, events, audience, recipient, route }: NoticeReader,
 ): Delivery['payload'] => {
   const { master } = deps;
@@ -96,6 +99,10 @@ const customerText = (
     nameOf: nameIn(recipient.locale),
     link: hasOwnLink ? ticketLinkOf({ ...deps, master }, ticket, route.address) : page,
     outageLink: audience === 'requester' ? outageLinkOf(deps, { event, record: ticket }) : undefined,
+    article:
+      article && audience === 'requester'
+        ? { ...article, link: `${deps.consoleUrl}/knowledge/${article.no}` }
+        : undefined,
   });
   const offersChoice = isMail && (audience === 'customerContact' || event.kind === 'opened');
   return { subject, text: offersChoice ? text + subscriptionOffer(deps, ticket, contacts, recipient) : text };
@@ -159,12 +166,24 @@ export const lettersOf = async (
   const { readers, contacts } = await readersOfAction(store, ticket, action, policy);
   if (readers.length === 0) return [];
 
-  const [nameIn, customerRow] = await Promise.all([
+  const isReceipt = readers.some(
+    ({ event, audience }) => event.kind === 'opened' && audience === 'requester',
+  );
+  const [nameIn, customerRow, article] = await Promise.all([
     namesOf(store, scope, action, ticket),
     contacts?.customer ?? store.registers.get(scope, 'customers', customer),
+    isReceipt ? articleForReceipt(store, ticket) : undefined,
   ]);
   const page = `${deps.consoleUrl}/tickets/${ticket.no}`;
-  const context = { deps, ticket, contacts, customerName: customerRow?.name ?? customer, nameIn, page };
+  const context = {
+    deps,
+    ticket,
+    contacts,
+    customerName: customerRow?.name ?? customer,
+    nameIn,
+    page,
+    article,
+  };
   const duplicate = duplicateIn(action, ticket);
   return readers.flatMap((reader) =>
     notify({

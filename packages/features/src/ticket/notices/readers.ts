@@ -18,7 +18,7 @@ import { audiencesOf, type Notice, type NoticePolicy } from './table.ts';
 
 export type NoticeStore = Pick<
   Store,
-  'registers' | 'contracts' | 'channels' | 'pagings' | 'inbound' | 'identity'
+  'registers' | 'contracts' | 'channels' | 'pagings' | 'inbound' | 'identity' | 'search' | 'articles'
 >;
 
 /** One recipient of one event. */

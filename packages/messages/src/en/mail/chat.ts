@@ -5,8 +5,7 @@ export const chat = {
   'welcome': 'You are welcome. What else can I do for you?',
   'notOffered': 'That choice is not available now.',
   'found': 'This article may answer it:',
-  'related':
-    'I have no reliable answer to that. These articles are related, but may describe something else:',
+  'related': 'These articles come closest. If none of them fits, I can open a ticket:',
   'unknown': 'I have no reliable answer to that in our articles. I can open a ticket, or get a person.',
   'askDescription': 'What is wrong? Tell me what you did and what happened, with any error message.',
   'gotFiles': 'I have your file. What is the problem?',

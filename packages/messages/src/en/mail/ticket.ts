@@ -134,6 +134,7 @@ export const ticket = {
     'The ticket is on hold for maintenance. The site has no agreed maintenance window, so the SLA clocks keep running.',
   'ticket.acceptedByStaff': '{actor} recorded the acceptance for the customer.',
   'detail.rating': 'Rating: {value} of 5',
+  'letter.article': 'Meanwhile, this article may answer it: {no} {title}',
   'letter.follow': 'Reply to this message, or open the ticket:',
   'letter.confirm': 'Did this solve it? Confirm and rate it, or reopen the ticket:',
   'letter.waiting': 'We will continue as soon as you reply.',

@@ -131,6 +131,7 @@ export const ticket = {
   'ticket.heldUnagreed': '工单已挂起，等待维护。该站点没有约定的维护窗口，SLA 继续计时。',
   'ticket.acceptedByStaff': '{actor} 代客户登记了确认。',
   'detail.rating': '评分：{value} 分（满分 5 分）',
+  'letter.article': '等待回复期间，这篇文章可能对您有帮助：{no}《{title}》',
   'letter.follow': '您可以直接回复，或打开工单查看：',
   'letter.confirm': '问题解决了吗？请点此确认并评价，未解决可重新打开：',
   'letter.waiting': '收到您的回复后，我们会继续处理。',

@@ -42,7 +42,8 @@ export const Reader = ({ no, title, ticket, onClose, onInsert }: Props) => {
   };
   const insertBody = useMutation({
     mutationFn: (body: string) => picturesOf(no, body),
-    onSuccess: (files, body) => insert(asReplyText(body, files), files),
+    // By its number, search learns that the article answers this ticket.
+    onSuccess: (files, body) => insert(`${no} ${title}\n${asReplyText(body, files)}`, files),
   });
   return (
     <Drawer

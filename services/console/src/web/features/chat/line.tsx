@@ -30,16 +30,14 @@ export const Line = ({ line: { from, name, at, text, articles = [] } }: { line: 
       <p className={classes.bubble} translate="no">
         {from === 'user' ? text : withLinks(text)}
       </p>
-      {articles.map(({ no, title, excerpt }) => (
+      {articles.map(({ no, title, excerpt, passage }) => (
         <Paper key={no} withBorder px="sm" py={8} translate="no">
           <Anchor component={Link} to={`/knowledge/${no}`} fw={600} inherit>
             {no} {title}
           </Anchor>
-          {excerpt ? (
-            <Text size="sm" mt={4} lineClamp={12}>
-              {excerpt}
-            </Text>
-          ) : null}
+          <Text size="sm" mt={4} lineClamp={excerpt ? 12 : 2}>
+            {excerpt ?? passage}
+          </Text>
         </Paper>
       ))}
     </div>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { builtInRows } from '../register/built-in.ts';
 import { foldTerm } from '../search/synonyms.ts';
-import { confidenceOf, minToOffer, minToQuote } from './confidence.ts';
+import { answersSurely } from './sure.ts';
 
 const synonyms = builtInRows('synonyms').map(({ terms }) => terms.map(foldTerm));
 
@@ -22,10 +22,8 @@ test.each(
     ['ZT410 开不了机', '调整标签边距', '以 ZT410 为例。'],
     ['ZT-410 打印机开不了机', 'ZT410 打印机标签边距'],
   ].map(([question, title, text = '']) => ({ question, title, text })),
-)('$question is only offered the title $title', ({ question, ...article }) => {
-  const confidence = confidenceOf(question, article, synonyms);
-  expect(confidence).toBeLessThan(minToQuote);
-  expect(confidence).toBeGreaterThanOrEqual(minToOffer);
+)('$question is not answered by $title', ({ question, ...article }) => {
+  expect(answersSurely(question, article, synonyms)).toBe(false);
 });
 
 test.each([
@@ -37,5 +35,5 @@ test.each([
   ['WMS-2041 是什么意思', '未生成拣货任务', '手持终端提示 WMS-2041。'],
   ['月结时报 ORA-01555', 'ORA-01555 快照过旧', ''],
 ])('%s is answered by %s', (question, title, text) => {
-  expect(confidenceOf(question, { title, text }, synonyms)).toBeGreaterThanOrEqual(minToQuote);
+  expect(answersSurely(question, { title, text }, synonyms)).toBe(true);
 });

@@ -1,17 +1,18 @@
-/** How sure the chat is that an article answers a question. Search ranks well, but always has a first result. */
-import { simplify } from '../search/simplify.ts';
+/** Whether the chat is sure that an article answers a question. Search ranks well, but always has a first result. */
+import { characterWeights, weightOfWord } from '../search/stop-words.ts';
 import { foldTerm, synonymsIn, termPattern } from '../search/synonyms.ts';
-import { isCode, normalize, stem, tokensOf } from '../search/terms.ts';
+import { isCode, stem, tokensOf } from '../search/terms.ts';
 import { actionOf, mayBeOpposite } from './opposites.ts';
 
-/** Words that make a sentence a question or a complaint, whatever it is about. */
-const filler = [
-  /为什么|为啥|怎么样?办?|怎样|如何|什么|哪[里儿个些]?|能不能|可不可以|可以|是不是|是否|有没有|多少|多久|应该|需要|我们|我想|请问?|帮忙|一下|系统|问题|出现|提示|报错|无法|不能|不了|没有|已经|现在|今天|总是|一直|时候|处理|解决|操作|进行|设置|原因|回事|谢谢|[你您]好|[的了吗呢吧啊我在是要能会把被都还就也和让给到个]/g,
-  /\b(?:an?|the|is|are|was|were|be|been|am|to|of|in|on|at|for|from|by|as|and|or|but|if|so|its?|we|i|our|my|me|us|you|your|this|that|there|not|no|can|cannot|could|would|should|will|(?:can|don|doesn|didn|won|isn|aren)['’]?t|does|do|did|has|have|had|how|why|when|what|where|which|who|with|after|since|please|help|thanks|hello|hi|today|problem|issue|error|system|get|gets|got|want|need|way|keeps?|says?|shows?|any|some|all|up|out|just|still|possible|too)\b/gi,
-];
-
-export const keywordsOf = (question: string): string =>
-  filler.reduce((rest, words) => rest.replace(words, ' '), simplify(normalize(question.slice(0, 400))));
+/** The text without its stop words and common words. */
+const keywordsOf = (text: string): string =>
+  tokensOf(text)
+    .map((token) => {
+      if ('parts' in token) return weightOfWord(token.parts.join('-')) < 1 ? '' : token.parts.join('-');
+      const weights = characterWeights(token.han);
+      return token.han.map((character, i) => (weights[i] === 1 ? character : ' ')).join('');
+    })
+    .join(' ');
 
 /** A unit is a word, or a Han character. It is found if any of its keys is: for a character, a bigram that it is in. */
 type Unit = { text: string; keys: string[]; weight: number; code?: true };
@@ -48,10 +49,6 @@ const foundIn = (units: Unit[], keys: Set<string>): Unit[] =>
 const shareIn = (units: Unit[], keys: Set<string>): number =>
   weightOf(foundIn(units, keys)) / (weightOf(units) || 1);
 
-/** The confidence that the chat needs to quote an article, and to offer its title. */
-export const minToQuote = 0.56;
-export const minToOffer = 0.4;
-
 /** Only its context tells an error code from a model, lot or document number. */
 const errorCode =
   /(?:(?<![上申填])报错?|提示|错误(?:代?码|号)?|异常|\b(?:error(?: code)?|fail(?:s|ed)? with|shows|says|raises))[\s:"“「(]{0,3}([a-z]{2,}[-_]?\d{3,})/g;
@@ -79,35 +76,32 @@ const lacksAction = (howTo: string, keys: Set<string>): boolean => {
   return keywordsOf(action).trim() !== '' && shareIn(unitsOf(action), keys) < 1;
 };
 
+const minAgreement = 0.56;
+
 /**
- * From 0 to 1: the share of the question that the article contains, and the share of the title that the question
- * contains. A long article contains most words of many questions, so the title must agree too. An article that may be
- * about another action stays below `minToQuote`.
+ * Weighs the share of the question that the article contains, and the share of the title that the question contains. A long
+ * article contains most words of many questions, so the title must agree too. Never true if the action may differ.
  */
-export const confidenceOf = (
+export const answersSurely = (
   typed: string,
   article: { title: string; text: string },
-  synonyms: readonly string[][] = [],
-): number => {
+  synonyms: readonly string[][],
+): boolean => {
   const title = foldTerm(article.title);
   const content = `${title}\n${foldTerm(article.text)}`;
   const question = inWordsOf(title, foldTerm(typed), synonyms);
+  if (mayBeOpposite(question, title)) return false;
   const [asked, titled] = [unitsOf(keywordsOf(question)), unitsOf(keywordsOf(title))];
   const [questionKeys, contentKeys] = [keysOf(question), keysOf(content)];
   const found = foundIn(asked, contentKeys);
   const codes = found.filter(({ code }) => code);
-  const isOpposite = mayBeOpposite(question, title);
   // An error code identifies a problem by itself.
-  if (foundIn(codes, errorCodesIn(`${question}.\n${content}`)).length > 0) return isOpposite ? minToOffer : 1;
+  if (foundIn(codes, errorCodesIn(`${question}.\n${content}`)).length > 0) return true;
   const [ofQuestion, ofTitle] = [shareIn(asked, contentKeys), shareIn(titled, questionKeys)];
-  // One shared word is a topic, not an answer, unless it is most of the title.
-  if (weightOf(found) < 1.5 && ofTitle < 0.6) return codes.length > 0 ? minToOffer : 0;
-  const confidence = 0.65 * ofQuestion + 0.35 * ofTitle;
+  const sharesOnlyTopic = weightOf(found) < 1.5 && ofTitle < 0.6;
   const sharesOnlyDevice = codes.length > 0 && ofQuestion < 1 && ofTitle < 0.8;
   const isOtherAction =
-    isOpposite ||
-    exchangesWord(asked, titled) ||
-    lacksAction(title, questionKeys) ||
-    lacksAction(question, contentKeys);
-  return sharesOnlyDevice || isOtherAction ? Math.min(confidence, minToOffer + confidence / 10) : confidence;
+    exchangesWord(asked, titled) || lacksAction(title, questionKeys) || lacksAction(question, contentKeys);
+  if (sharesOnlyTopic || sharesOnlyDevice || isOtherAction) return false;
+  return 0.65 * ofQuestion + 0.35 * ofTitle >= minAgreement;
 };

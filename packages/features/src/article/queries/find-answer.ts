@@ -1,14 +1,13 @@
 import { isPublic, plainTextOf } from '@perennial/domain/article/rules';
-import { confidenceOf, keywordsOf, minToOffer, minToQuote } from '@perennial/domain/chat/confidence';
 import type { Citation } from '@perennial/domain/chat/rules';
+import { answersSurely } from '@perennial/domain/chat/sure';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { synonymsIn } from '@perennial/domain/search/synonyms';
 import { shorten } from '@perennial/domain/text/rules';
+import type { SearchQuery } from '@perennial/store/search/port';
 import type { Store } from '../../store.ts';
 
 type Stores = Pick<Store, 'search' | 'articles'>;
 
-const candidates = 8;
 const maxExcerpt = 3_000;
 
 /** Markdown as lines that any surface can show. A table's row becomes one line. */
@@ -28,10 +27,17 @@ const readPublic = async ({ articles }: Stores, scope: Scope, no: string): Promi
   return [{ no, title, modules, text: readable(body) }];
 };
 
-/** The public articles that search finds, best first. */
-export const publicArticles = async (store: Stores, scope: Scope, q: string): Promise<PublicArticle[]> => {
-  const hits = await store.search.query(scope, { q, kind: 'article', limit: candidates, snippets: false });
-  return (await Promise.all(hits.map(({ no }) => readPublic(store, scope, no)))).flat();
+/** The articles that search finds for a customer's `scope`, best first, each with the passage that matches. */
+export const publicArticles = async (
+  store: Stores,
+  scope: Scope,
+  query: Pick<SearchQuery, 'q' | 'limit'>,
+): Promise<(PublicArticle & { passage: string })[]> => {
+  const hits = await store.search.query(scope, { ...query, kind: 'article' });
+  const found = hits.map(async ({ no, snippet }) =>
+    (await readPublic(store, scope, no)).map((article) => ({ ...article, passage: snippet })),
+  );
+  return (await Promise.all(found)).flat();
 };
 
 const quoted = ({ no, title, text }: PublicArticle): Citation => ({
@@ -44,17 +50,20 @@ const quoted = ({ no, title, text }: PublicArticle): Citation => ({
 export const quoteArticle = async (store: Stores, scope: Scope, no: string): Promise<Citation[]> =>
   (await readPublic(store, scope, no)).map(quoted);
 
-/** Up to three articles. The first has its text if it answers the question reliably; otherwise they are only related. */
-export const findAnswer = async (store: Stores, scope: Scope, question: string): Promise<Citation[]> => {
-  const synonyms = await store.search.synonyms(scope.tenant);
-  // A term such as "log in" would lose a part as a filler word.
-  const terms = new Set(synonymsIn(question, synonyms).map(({ typed }) => typed));
-  const related = (await publicArticles(store, scope, [keywordsOf(question), ...terms].join(' ')))
-    .map((article) => ({ ...article, confidence: confidenceOf(question, article, synonyms) }))
-    .filter(({ confidence }) => confidence >= minToOffer)
-    .sort((a, b) => b.confidence - a.confidence)
-    .slice(0, 3);
-  const [best, ...others] = related.filter(({ confidence }) => confidence >= minToQuote);
-  const titles = (best ? others : related).map(({ no, title }) => ({ no, title }));
-  return best ? [quoted(best), ...titles] : titles;
+/** The best articles in search's order. The first is quoted if it surely answers the question. */
+export const findAnswer = async (
+  store: Stores,
+  scope: Scope,
+  question: string,
+  limit = 3,
+): Promise<Citation[]> => {
+  const [synonyms, found] = await Promise.all([
+    store.search.synonyms(scope.tenant),
+    publicArticles(store, scope, { q: question, limit }),
+  ]);
+  return found.map((article, i) =>
+    i === 0 && answersSurely(question, article, synonyms)
+      ? quoted(article)
+      : { no: article.no, title: article.title, passage: article.passage },
+  );
 };
