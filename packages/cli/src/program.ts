@@ -7,6 +7,7 @@ import { choice, parsed } from '@perennial/cli-kit/options/common';
 import { inertIo } from '@perennial/cli-kit/output/inert';
 import { locales } from '@perennial/messages/translate';
 import { addApprovals } from './commands/approval/index.ts';
+import { addArticles } from './commands/article/index.ts';
 import { addAttach } from './commands/attachment/index.ts';
 import { addAudit } from './commands/audit/index.ts';
 import { addCalendars } from './commands/calendar/index.ts';
@@ -20,6 +21,7 @@ import { addAccount } from './commands/identity/account.ts';
 import { addLogin } from './commands/identity/login.ts';
 import { addAccess } from './commands/identity/matrix.ts';
 import { addKeys } from './commands/key/index.ts';
+import { addMcp } from './commands/mcp/index.ts';
 import { addMigrations } from './commands/migration/index.ts';
 import { addBackup } from './commands/operate/backup.ts';
 import { addQualify } from './commands/operate/qualify.ts';
@@ -54,6 +56,8 @@ const featuresWith = (services: readonly AddCommands[]): AddCommands[] => [
   addTickets,
   addBoard,
   addSearch,
+  addArticles,
+  addMcp,
   addAttach,
   addDeliveries,
   addTicketImport,

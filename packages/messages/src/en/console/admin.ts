@@ -33,6 +33,7 @@ export const admin = {
   'audit.sequence': 'Sequence',
   'audit.actionColumn': 'Action',
   'audit.actorColumn': 'Actor',
+  'audit.viaMcp': '{actor}, via MCP',
   'audit.hash': 'Hash',
 
   'calendarImport.removed': 'Dates removed: {count}',

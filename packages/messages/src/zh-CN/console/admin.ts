@@ -36,6 +36,7 @@ export const admin = {
   'audit.sequence': '序号',
   'audit.actionColumn': '操作',
   'audit.actorColumn': '操作人',
+  'audit.viaMcp': '{actor}（通过 MCP）',
   'audit.hash': '哈希',
 
   'calendarImport.removed': '删除 {count} 个日期',

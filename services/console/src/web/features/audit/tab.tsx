@@ -2,6 +2,7 @@
 
 import { Alert, Button, Code, Group, Stack, Text, TextInput } from '@mantine/core';
 import type { AuditVerification, Query } from '@perennial/client/client';
+import { isViaMcp } from '@perennial/domain/audit/mcp';
 import { todayIn } from '@perennial/messages/format/time';
 import { useMutation } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
@@ -107,7 +108,11 @@ export const Audit = () => {
             ),
           ],
           [t('audit.actionColumn'), ({ event }) => event.action],
-          [t('audit.actorColumn'), ({ event }) => event.actor.id],
+          [
+            t('audit.actorColumn'),
+            ({ event: { actor, cause } }) =>
+              isViaMcp(cause) ? t('audit.viaMcp', { actor: actor.id }) : actor.id,
+          ],
           [
             t('audit.hash'),
             ({ hash }) => (
