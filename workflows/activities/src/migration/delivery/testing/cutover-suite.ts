@@ -1,7 +1,8 @@
+/** A cutover into MySQL, step by step. The oracle is plain SQL on both databases. */
 import type { TestMariadb } from '@perennial/connectors/testing/mariadb';
 import { expect, test } from 'vitest';
-
 import {
+  afterCheck,
   backOut,
   beforeFlip,
   beforeUnflip,
@@ -9,6 +10,7 @@ import {
   cutoverWorld,
   ledger,
   leftIn,
+  saying,
   sessionOf,
 } from './cutover-world.ts';
 
@@ -23,8 +25,6 @@ const lines = (
   CREATE TABLE lot (id int PRIMARY KEY, line int, FOREIGN KEY (line) REFERENCES line (id) ${action})`;
 const someLines =
   'INSERT INTO line VALUES (1, 1), (2, 1), (3, 2), (4, 3); INSERT INTO lot VALUES (1, 1), (2, 2), (3, 3), (4, 4)';
-
-const saying = (...texts: string[]) => texts.map((text) => expect.stringContaining(text));
 
 export const cutoverSuite = (start: () => Promise<TestMariadb>): void => {
   const { between, loseStaging, oldPostgres, runBetween } = cutoverWorld(start);

@@ -15,9 +15,11 @@ const ofTarget = `${ofSource}, ALTER, CREATE TEMPORARY TABLES`;
 
 export const checks = 'applyDelta verifyInvariants deliver compareAll checkLoad';
 export const beforeFlip = 'freeze barrier lastDelta verifyTouched verifyInvariants setSequences startReverse';
-const afterCheck = 'freezeTarget applyReverse verifyReverse';
+export const afterCheck = 'freezeTarget applyReverse verifyReverse';
 export const beforeUnflip = `applyReverse checkReverse ${afterCheck}`;
 export const backOut = 'unflip returnWrites stopReverse unfreeze';
+export const saying = (...texts: string[]) => texts.map((text) => expect.stringContaining(text));
+
 export const leftIn = async ({ sql }: Database) => [
   ...(await sql(
     "SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME LIKE 'perennial%' ORDER BY BINARY TABLE_NAME",
