@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { failure } from '@perennial/cli-kit/failure';
 import { locateInside } from '@perennial/cli-kit/files/inside';
-import { t } from '@perennial/cli-kit/language';
+import { t } from './messages.ts';
 
 /** Hidden files, Word's lock files and what operating systems leave behind. */
 const litter = /^(\.|~\$)|^(__MACOSX|node_modules|Thumbs\.db|desktop\.ini)$/i;

@@ -2,10 +2,11 @@
 import { basename, resolve } from 'node:path';
 import type { Cli } from '@perennial/cli-kit/cli';
 import { causeOf, usage } from '@perennial/cli-kit/failure';
-import { t } from '@perennial/cli-kit/language';
 import type { ArticleContent } from '@perennial/domain/article/rules';
+import { progressBar } from '../ticket-import/progress.ts';
 import { listFiles } from './folder.ts';
 import { importedArticles } from './imported.ts';
+import { t } from './messages.ts';
 import { readArticle } from './read.ts';
 import { failed, printResults, type Result } from './results.ts';
 import { saveArticle } from './save.ts';
@@ -34,7 +35,7 @@ export const importArticles = async (cli: Cli, name: string, options: Options): 
   const { source = basename(root), visibility, encoding } = options;
   const results = new Map<string, Result>();
   const files = await listFiles(root, (dir, error) => {
-    if (dir === '') throw usage(t('file.unreadable', { name, cause: causeOf(error) }));
+    if (dir === '') throw usage(t('article.unreadable', { name, cause: causeOf(error) }));
     results.set(dir, failed(cli, dir, error));
   });
   const documents = files.filter((file) => documentName.test(file));
@@ -70,12 +71,17 @@ export const importArticles = async (cli: Cli, name: string, options: Options): 
       results.set(file, failed(cli, file, error, numberOf(file)));
     }
   };
-  for (const file of documents) await importFile(file);
+  const progress = progressBar(cli);
+  for (const [i, file] of documents.entries()) {
+    progress.show(i / documents.length, file);
+    await importFile(file);
+  }
+  progress.clear();
   // A link to a later file needs that file's number.
   for (const [file, targets] of [...unlinked]) if (targets.some(numberOf)) await importFile(file);
   for (const { file, no, outcome } of options.submit ? results.values() : [])
     if (no && outcome !== 'failed')
       await submit(cli, no).catch((error) => results.set(file, failed(cli, file, error, no)));
-  printResults(cli, [...results.values()]);
-  cli.note(t(options.submit ? 'article.nextPublish' : 'article.nextSubmit', { source }));
+  const next = options.submit ? t('article.nextPublish', { source }) : t('article.nextSubmit');
+  printResults(cli, [...results.values()], next);
 };

@@ -1,5 +1,5 @@
 /** Adapts Markdown to an article. It replaces ranges of the text, so that the rest stays as its author wrote it. */
-import { t } from '@perennial/cli-kit/language';
+
 import type { Definition, Heading, Nodes, Root } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { gfmFromMarkdown } from 'mdast-util-gfm';
@@ -7,6 +7,7 @@ import { toString as textOf } from 'mdast-util-to-string';
 import { gfm } from 'micromark-extension-gfm';
 import { visit } from 'unist-util-visit';
 import { htmlToMarkdown } from './html.ts';
+import { t } from './messages.ts';
 
 type Edit = { start: number; end: number; text: string };
 
@@ -38,15 +39,23 @@ const applyEdits = (source: string, edits: Edit[]): string =>
     .reduce((all, { start, end, text }) => all.slice(0, start) + text + all.slice(end), source);
 
 /** Other HTML may be a placeholder such as `<user>`, or a sample of XML. */
-const formatting = /<(img|table|!--)|^\s*<\/?(br|font|span|div|p|center|u)\b/i;
+const formatting =
+  /(?:^[ \t]+)?(<!--.*?-->|<table.*<\/table>|<\/?(?:img|br|font|span|div|p|center|u)(?:[\s/][^>]*)?>)/gims;
+
+/** Tag by tag, because a block of HTML also takes in the Markdown on the lines after it. */
+const withoutFormatting = (html: string, notes: string[]): string => {
+  if (/<[a-z]/i.test(html.replace(formatting, ''))) notes.push(t('article.htmlAsText'));
+  return html.replace(formatting, (_, tag: string) =>
+    /^<(br|\/p|\/div)/i.test(tag) ? ' ' : htmlToMarkdown(tag),
+  );
+};
 
 /** Rewrites what editors accept beyond standard Markdown: HTML, paths with spaces (Typora) and `![[a.png]]` (Obsidian). */
 export const standardize = (source: string, notes: string[]): string => {
   const edits = nodesOf(parse(source)).flatMap((node): Edit[] => {
     const range = rangeOf(node);
-    if (node.type === 'html' && formatting.test(node.value))
-      return [{ ...range, text: /^<br\W*$/i.test(node.value) ? ' ' : htmlToMarkdown(node.value) }];
-    if (node.type === 'html') notes.push(t('article.htmlAsText'));
+    if (node.type === 'html')
+      return [{ ...range, text: withoutFormatting(source.slice(range.start, range.end), notes) }];
     if (node.type !== 'text') return [];
     const text = source
       .slice(range.start, range.end)

@@ -1,8 +1,8 @@
 /** Publishes a folder's articles that are in review. The API applies the review rules to each. */
 import type { Cli } from '@perennial/cli-kit/cli';
 import { failure } from '@perennial/cli-kit/failure';
-import { t } from '@perennial/cli-kit/language';
 import { importedArticles } from './imported.ts';
+import { t } from './messages.ts';
 import { failed, printResults, type Result } from './results.ts';
 
 const publish = async (cli: Cli, file: string, no: string): Promise<Result> => {

@@ -33,6 +33,7 @@ test.each([
   '![图][One]\n\n[one]: assets/a.gif',
   '<img src="assets/图 (1).gif" alt="图" style="zoom:50%;" />',
   '<div align="center">\n<img src="assets/a.gif" alt="图">\n</div>',
+  '<p>\n    <img src="assets/a.gif"\n      alt="图">\n</p>',
   `![图](data:image/gif;base64,${gif.toString('base64')})`,
 ])('finds the picture of %j', async (text) => {
   const { stated, pictures, notes } = await read(text);
@@ -60,6 +61,9 @@ test.each([
   ['![图](https://example.com/a.png)', '[图](<https://example.com/a.png>)', 1],
   ['<font color="red">注意</font><!-- 内部备注 -->', '注意', 0],
   ['<table><tr><td>a</td></tr><tr><td>1<br>2</td></tr></table>', '| a |\n| - |\n| 1 2 |', 0],
+  ['<img src="assets/a.gif">\n1. **打开**', `![](${url})\n1. **打开**`, 0],
+  ['<center>![](assets/a.gif)</center>', `![](${url})`, 0],
+  ['> <user-id>\n> 1', '> <user-id>\n> 1', 1],
   ['Sign in as <user>', 'Sign in as <user>', 1],
 ])('rewrites %j', async (text, body, noteCount) => {
   const { stated, notes } = await read(text);

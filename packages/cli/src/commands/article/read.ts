@@ -3,7 +3,6 @@ import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { unescape as decodePath } from 'node:querystring';
 import { causeOf, failure } from '@perennial/cli-kit/failure';
-import { t } from '@perennial/cli-kit/language';
 import { imageTypes, maxBodyLength } from '@perennial/domain/article/rules';
 import { isObject } from '@perennial/domain/input/is-object';
 import { shorten } from '@perennial/domain/text/rules';
@@ -12,6 +11,7 @@ import { decodeText } from '@perennial/tabular/decode';
 import { parseDocument } from 'yaml';
 import { readInside } from './folder.ts';
 import { isRemote, rewrite, standardize } from './markdown.ts';
+import { t } from './messages.ts';
 import { type Converted, wordToMarkdown } from './word.ts';
 
 export type Folder = {

@@ -2,10 +2,10 @@
 import type { Cli } from '@perennial/cli-kit/cli';
 import { CliFailure, causeOf, exitCode, failure } from '@perennial/cli-kit/failure';
 import { apiLocale } from '@perennial/cli-kit/http/api';
-import { t } from '@perennial/cli-kit/language';
 import { joined, labelled, lines } from '@perennial/cli-kit/output/format';
 import { DomainError } from '@perennial/domain/errors';
 import { localized } from '@perennial/messages/localize';
+import { t } from './messages.ts';
 
 const outcomes = ['created', 'updated', 'unchanged', 'published', 'skipped', 'failed'] as const;
 
@@ -27,7 +27,7 @@ export const failed = (cli: Cli, file: string, error: unknown, no?: string): Res
 };
 
 /** @throws CliFailure if anything failed. */
-export const printResults = (cli: Cli, items: Result[]): void => {
+export const printResults = (cli: Cli, items: Result[], nextStep?: string): void => {
   const counts = Object.groupBy(items, ({ outcome }) => outcome);
   const nameOf = (outcome: Result['outcome']): string => t(`article.outcome.${outcome}`);
   const totals = outcomes.map((one) => counts[one] && labelled(nameOf(one), `${counts[one].length}`));
@@ -38,6 +38,7 @@ export const printResults = (cli: Cli, items: Result[]): void => {
         ...notes.map((note) => `  ${note}`),
       ]),
       `\n${joined(' · ', ...totals)}`,
+      nextStep,
     ),
   );
   if (counts.failed) throw failure(t('article.someFailed', { count: counts.failed.length }));

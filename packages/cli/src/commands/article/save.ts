@@ -4,12 +4,12 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Cli } from '@perennial/cli-kit/cli';
 import { failure } from '@perennial/cli-kit/failure';
 import { localFaults } from '@perennial/cli-kit/files/read';
-import { t } from '@perennial/cli-kit/language';
 import { labelled } from '@perennial/cli-kit/output/format';
 import type { ArticleSummary } from '@perennial/client/client';
 import { type ArticleContent, imagesOf } from '@perennial/domain/article/rules';
 import { newArticle } from '@perennial/domain/article/schema';
 import { faultsOf } from '@perennial/domain/input/faults';
+import { t } from './messages.ts';
 import type { ArticleFile } from './read.ts';
 
 type Target = {

@@ -1,7 +1,7 @@
 import { causeOf, failure } from '@perennial/cli-kit/failure';
-import { t } from '@perennial/cli-kit/language';
 import mammoth from 'mammoth';
 import { htmlToMarkdown } from './html.ts';
+import { t } from './messages.ts';
 
 /** `front` is the front matter. `embedded` has Word's pictures, by the URL that they have in `text`. */
 export type Converted = {

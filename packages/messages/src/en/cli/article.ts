@@ -7,6 +7,7 @@ export const article = {
   'article.outcome.failed': 'failed',
   'article.someFailed':
     '{count, plural, one {# file} other {# files}} failed. Fix the causes above, and run the command again.',
+  'article.unreadable': 'Cannot read the folder {name}: {cause}',
   'article.noFiles': '{name} has no Markdown (.md) or Word (.docx) file.',
   'article.otherFile': 'It is neither a Markdown (.md) nor a Word (.docx) file.',
   'article.fileOutside': 'The file is outside the folder. Copy it into the folder.',

@@ -1,5 +1,4 @@
 import { approval } from './approval.ts';
-import { article } from './article.ts';
 import { audit } from './audit.ts';
 import { calendar } from './calendar.ts';
 import { change } from './change.ts';
@@ -22,7 +21,6 @@ import { upgrade } from './upgrade.ts';
 
 export const cli = {
   ...approval,
-  ...article,
   ...audit,
   ...calendar,
   ...change,

@@ -9,6 +9,7 @@ export const article = {
   'article.outcome.skipped': '已跳过',
   'article.outcome.failed': '失败',
   'article.someFailed': '{count} 个文件失败。请按上述原因处理后重新执行。',
+  'article.unreadable': '无法读取文件夹 {name}：{cause}',
   'article.noFiles': '{name} 中没有 Markdown（.md）或 Word（.docx）文件。',
   'article.otherFile': '不是 Markdown（.md）或 Word（.docx）文件。',
   'article.fileOutside': '文件不在导入的文件夹内，请先复制进来。',
