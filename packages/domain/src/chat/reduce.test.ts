@@ -237,3 +237,9 @@ test('every outage that is not overlooked pages, or is asked about at once', () 
   });
   expect(unasked.filter(({ text }) => judgeOutage(text) !== 'none')).toEqual([]);
 });
+
+test('a picture that comes with a typed number is kept', () => {
+  const files = [{ sha256: 'a'.repeat(64), name: 'a.png', type: 'image/png', bytes: 1 }];
+  const { state } = reduce(idle({}, t), { kind: 'input', text: '1', files }, usual);
+  expect(state.draft.files).toEqual(files);
+});

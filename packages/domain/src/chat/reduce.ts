@@ -46,6 +46,8 @@ const extended = (draft: Draft, text: string, files: MessageAttachment[] = []): 
 export const choiceIn = (state: ChatState, input: ChatInput): Choice | undefined => {
   const { step, choices } = state;
   if ('choice' in input) return choices.find(({ id }) => id === input.choice);
+  // A choice has no place for files.
+  if (input.files?.length) return undefined;
   const answer = choices.some(({ id }) => id === 'notDown') ? yesOrNo(input.text) : undefined;
   if (answer !== undefined) return choices.find(({ id }) => id === (answer ? 'down' : 'notDown'));
   // A number may be the answer to an agent's question.

@@ -30,7 +30,7 @@ const retiredWays: RetiredWay[] = [
       /^packages\/store\/src\/(delivery\/hold|run\/open-tickets|search\/(indexer|pending|vocabulary)|ticket\/(complete-records|count-guesses|same-outage))\.ts$/,
       /^packages\/features\/src\/retention\//,
       // These read the tickets that their callers have chosen.
-      /^packages\/store\/src\/(quarterly-report\/(facts|work-done)|search\/documents)\.ts$/,
+      /^packages\/store\/src\/(quarterly-report\/(facts|work-done)|search\/(documents|lessons))\.ts$/,
       /^packages\/features\/src\/(annual-review\/queries\/what-if|inbox\/queries\/ticket-heads)\.ts$/,
       // These read no cancelled ticket, and only at a site or under a contract that the caller reads.
       /^packages\/store\/src\/site\/context\.ts$/,

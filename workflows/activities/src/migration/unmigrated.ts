@@ -8,14 +8,14 @@ import {
   saveBaseline,
   unmigratedDigests,
 } from '@perennial/connectors/database/delta/reverse/unmigrated';
+import type { StepResult } from '@perennial/definitions/migration/activities';
 import { evidenceOf } from '@perennial/domain/migration/message';
 import { cutsOverIntoMysql } from '@perennial/domain/migration/plan/cuts-over-into-mysql';
-import { maxUnmigratedList, unmigratedFinding } from '@perennial/domain/migration/run/unmigrated';
+import { maxUnmigratedList, unmigratedFinding } from '@perennial/domain/migration/run/rules';
 import { shorten } from '@perennial/domain/text/rules';
-import type { StepResult } from '@perennial/definitions/migration/activities';
-import { passed } from './step-result.ts';
 import { withPort } from './delivery/mirror.ts';
 import type { OpenRun } from './run-context.ts';
+import { passed } from './step-result.ts';
 
 const digestsOf = async (run: OpenRun, migrated: Migrated, skipped: string[] = []): Promise<Digests> =>
   cutsOverIntoMysql(run.plan)

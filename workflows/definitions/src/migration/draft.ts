@@ -1,6 +1,7 @@
 /** Mutable draft of a run's state, and its blockers. */
-import { maxUnmigratedList, unmigratedFinding } from '@perennial/domain/migration/run/unmigrated';
+
 import type { Blocker, MigrationEvent, MigrationEventKind } from '@perennial/domain/migration/run/rules';
+import { maxUnmigratedList, unmigratedFinding } from '@perennial/domain/migration/run/rules';
 import { addBlocker, type Draft as FlowDraft, maxReasonLength } from '../flow/draft.ts';
 import type { WorkflowState } from './state.ts';
 

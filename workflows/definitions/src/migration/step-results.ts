@@ -1,7 +1,7 @@
 /** Handles step results. Anything but a full pass blocks the run or backs out the cutover. */
 
-import { unmigratedFinding } from '@perennial/domain/migration/run/unmigrated';
 import type { Finding, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { unmigratedFinding } from '@perennial/domain/migration/run/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
 import { asReason, clauses, evidenceIn, fromField, msg, type Text, toField } from '@perennial/messages/plain';
 import { shortReason } from '../flow/draft.ts';

@@ -5,7 +5,7 @@ import { joined, labelled, lines } from '@perennial/cli-kit/output/format';
 import { heading } from '@perennial/cli-kit/output/table';
 import type { Migration, MigrationBlocker } from '@perennial/client/client';
 import { blockedCleanUp } from '@perennial/domain/migration/run/abort/rules';
-import { unmigratedFinding } from '@perennial/domain/migration/run/unmigrated';
+import { unmigratedFinding } from '@perennial/domain/migration/run/rules';
 import { labelOrId } from '@perennial/messages/labels';
 
 export const blockerText = ({ step, table, reason }: MigrationBlocker): string => {

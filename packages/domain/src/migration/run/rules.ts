@@ -324,3 +324,8 @@ export const isOver = ({ outcome }: Pick<MigrationRecord, 'outcome'>): boolean =
 /** Whether the run has used one migration of the contract. */
 export const usesAllowance = ({ outcome, rollback }: MigrationRecord): boolean =>
   outcome === 'closed' || (outcome === 'rolled-back' && rollback?.causedBy === 'customer');
+
+/** The finding of a rollback that names the tables and columns outside the plan in which something was entered. */
+export const unmigratedFinding = 'L0.back.unmigrated';
+/** In characters. Its signers must see the whole list, so it may be longer than other findings. */
+export const maxUnmigratedList = 1_200;

@@ -1,5 +1,6 @@
 /** Measures the chat's answers on a set of articles and labelled questions. */
 import { readFileSync } from 'node:fs';
+import type { ArticleContent } from '@perennial/domain/article/rules';
 import { takeArticleStep } from '@perennial/domain/article/steps';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '../../../store.ts';
@@ -19,20 +20,21 @@ export const customerOf = (tenant: string): Scope => ({
   actor: { id: 'chen', kind: 'customer', role: 'customer' },
 });
 
+type Options = { visibility?: ArticleContent['visibility']; steps?: Parameters<typeof takeArticleStep>[1][] };
+
 export const writeArticle = async (
   store: Store,
   tenant: string,
-  [title, body]: string[],
-  { visibility = 'public', steps = ['submit', 'publish'] } = {},
+  [title = '', body = '']: string[],
+  { visibility = 'public', steps = ['submit', 'publish'] }: Options = {},
 ): Promise<string> => {
-  const content = { title, body, visibility, language: 'zh-CN', modules: [], roles: [] };
+  const content: ArticleContent = { title, body, visibility, language: 'zh-CN', modules: [], roles: [] };
   const { no } = await store.articles.create(vendorOf(tenant), { content });
-  await store.articles.update(vendorOf(tenant), no, (old) =>
-    steps.reduce(
-      ({ article }, step) => ({ ...takeArticleStep(article, step, { by: step, at: 1 }), action: step }),
-      { article: old },
-    ),
-  );
+  for (const step of steps)
+    await store.articles.update(vendorOf(tenant), no, (old) => ({
+      ...takeArticleStep(old, step, { by: step, at: 1 }),
+      action: step,
+    }));
   return no;
 };
 
@@ -40,7 +42,7 @@ export const writeArticle = async (
 export const measureAnswers = async (store: Store, tenant: string, questions: string[][]) => {
   const counts = { answerable: 0, shown: 0, right: 0, wrong: 0 };
   const ms: number[] = [];
-  for (const [question, article] of questions) {
+  for (const [question = '', article] of questions) {
     const began = performance.now();
     const found = await findAnswer(store, customerOf(tenant), question);
     ms.push(performance.now() - began);
