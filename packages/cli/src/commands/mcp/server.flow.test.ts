@@ -4,6 +4,7 @@ import { registers } from '@perennial/domain/register/schema';
 import { stepYear } from '@perennial/features/contract-year/actions/step';
 import { type Desk, openDesk } from '@perennial/features/ticket/api/testing/desk';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
+import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type Served, serve } from '../../testing/serve.ts';
@@ -276,7 +277,14 @@ test('a migration and an upgrade say where they stand and who must act', async (
   });
   const upgrade = anUpgrade({ tenant: 'north', customer: 'acme' }, clock.now);
   const { no, planHash } = upgrade.record;
-  await store.upgrades.open(scopeOf('lead'), upgrade);
+  const { record } = await store.approvals.request(
+    scopeOf('lead'),
+    anApproval({ subject: { type: 'upgrade', id: no }, gate: 'plan', openedAt: clock.now }),
+    { workflowIdOf: (approval) => `approval/north/${approval}` },
+  );
+  const gate = { no: record.no, gate: 'plan', state: 'pending', attempt: 1, policy: 'change', planHash };
+  const approvals = [{ ...gate, at: clock.now, mayNotExecute: [] }];
+  await store.upgrades.open(scopeOf('lead'), { ...upgrade, record: { ...upgrade.record, approvals } });
   const sites = [{ site: 'acme-shanghai', wave: 1, customer: 'acme', from: '1.0.0', to: '1.1.0' }];
   await store.siteUpgrades.plan('north', no, { planHash, sites, reason: 'test' });
 
@@ -291,7 +299,12 @@ test('a migration and an upgrade say where they stand and who must act', async (
     mustAct: { tasks: [{ action: 'unblock' }], signatures: [] },
   });
   expect(await lead.data('get_upgrade', { no })).toMatchObject({
-    mustAct: { tasks: [{ action: 'start' }] },
+    mustAct: {
+      tasks: [{ action: 'start' }],
+      signatures: [
+        { gate: 'plan', missing: expect.arrayContaining([expect.objectContaining({ role: 'qa' })]) },
+      ],
+    },
     sitesNotDone: [{ site: 'acme-shanghai', state: 'planned' }],
   });
 });

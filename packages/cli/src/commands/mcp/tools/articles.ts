@@ -8,7 +8,7 @@ export const getArticle = defineTool({
   name: 'get_article',
   description: 'Read a knowledge article. Only a published, public one is meant for customers.',
   input: {
-    no: recordNumber('KB-1001'),
+    no: recordNumber('K-1001'),
     offset: z.int().min(0).default(0).describe('The number of characters of its body to skip'),
   },
   run: async ({ no, offset }, { api, cut }) => {
