@@ -25,10 +25,6 @@ export const mysqlCatalog = async ({ query }: Session): Promise<Catalog> => {
       }),
     rowHash: (columns) =>
       `CRC32(CONCAT_WS(',', ${columns.map((name) => `IFNULL(CRC32(${ident(name)}), '')`).join()}))`,
-    async select(fields, table) {
-      // The freeze waits only for transactions on migrated tables. Another may commit after this read.
-      await query('SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED');
-      return unlessDenied(query(`SELECT ${fields} FROM ${ident(table)}`), []);
-    },
+    select: (fields, table) => unlessDenied(query(`SELECT ${fields} FROM ${ident(table)}`), []),
   };
 };

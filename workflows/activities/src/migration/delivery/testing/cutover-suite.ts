@@ -2,7 +2,6 @@
 import type { TestMariadb } from '@perennial/connectors/testing/mariadb';
 import { expect, test } from 'vitest';
 import {
-  afterCheck,
   backOut,
   beforeFlip,
   beforeUnflip,
@@ -283,10 +282,8 @@ export const cutoverSuite = (start: () => Promise<TestMariadb>): void => {
     expect(await t.run.steps('checkReverse')).toEqual(saying('(3): account, item.address, item.state.'));
     await t.pass('checkReverse', { late: true });
 
-    await t.pass(afterCheck, { rollbackFence: 1 });
-    const erp = await sessionOf(t.fresh.erpUrl);
-    await erp('BEGIN');
-    await erp('INSERT INTO setting VALUES (2)');
+    await t.fresh.sql('INSERT INTO setting VALUES (2)');
+    await t.pass('freezeTarget applyReverse', { rollbackFence: 1 });
     expect(await t.run.steps('verifyReverse')).toEqual(
       saying('(4): account, item.address, item.state, setting.'),
     );

@@ -15,7 +15,7 @@ const ofTarget = `${ofSource}, ALTER, CREATE TEMPORARY TABLES`;
 
 export const checks = 'applyDelta verifyInvariants deliver compareAll checkLoad';
 export const beforeFlip = 'freeze barrier lastDelta verifyTouched verifyInvariants setSequences startReverse';
-export const afterCheck = 'freezeTarget applyReverse verifyReverse';
+const afterCheck = 'freezeTarget applyReverse verifyReverse';
 export const beforeUnflip = `applyReverse checkReverse ${afterCheck}`;
 export const backOut = 'unflip returnWrites stopReverse unfreeze';
 export const saying = (...texts: string[]) => texts.map((text) => expect.stringContaining(text));
