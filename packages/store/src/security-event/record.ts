@@ -1,24 +1,21 @@
 import { randomBytes } from 'node:crypto';
 import type { Change } from '@perennial/domain/audit/rules';
 import { hourMs } from '@perennial/domain/calendar/dates';
-import type { Actor } from '@perennial/domain/scope/rules';
 import { plainDetail, type SecurityEvent } from '@perennial/domain/security-event/rules';
 import { appendAudit } from '../audit/append.ts';
+import type { Cause } from '../audit/entry.ts';
 import type { Collections } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
 import type { SecurityDraft } from './port.ts';
 import { rowOf } from './row.ts';
 
-/** Who caused it; what was asked before anybody signed in has no scope. */
-export type Causer = { tenant: string; actor: Pick<Actor, 'id' | 'kind'>; requestId: string };
-
-const idOf = ({ actor }: Causer, { kind, about, gather }: SecurityDraft, at: number): string =>
+const idOf = ({ actor }: Cause, { kind, about, gather }: SecurityDraft, at: number): string =>
   gather
     ? `${at - (at % hourMs)}-${hashOf([kind, actor.id, about ?? null, gather.by]).slice(0, 12)}`
     : `${at}-${randomBytes(6).toString('hex')}`;
 
-const begin = (scope: Causer, draft: SecurityDraft, id: string, at: number): SecurityEvent => ({
+const begin = (scope: Cause, draft: SecurityDraft, id: string, at: number): SecurityEvent => ({
   id,
   tenant: scope.tenant,
   kind: draft.kind,
@@ -48,7 +45,7 @@ const changesOf = (event: SecurityEvent, before?: SecurityEvent): Change[] =>
 export const recordSecurityEvent = async (
   rows: Collections,
   session: Session,
-  scope: Causer,
+  scope: Cause,
   draft: SecurityDraft,
   at: number,
 ): Promise<SecurityEvent> => {
