@@ -1,5 +1,7 @@
 /** What a customer is sent about a ticket: a person's words first, then their name, then one link. */
 import type { TicketEvent } from '@perennial/domain/audit/rules';
+import type { Citation } from '@perennial/domain/chat/rules';
+import { shorten } from '@perennial/domain/text/rules';
 import { isAnswer } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
@@ -11,13 +13,16 @@ import { lines, paragraphs } from './lines.ts';
 import { eventDetails, eventText, type NameOf, type NoticeText } from './notice.ts';
 import { linkOffer, placeName } from './ticket-context.ts';
 
+/** The article's link needs a sign-in, so the mail has its start. */
+const maxArticle = 600;
+
 type LetterView = {
   ticket: TicketRecord;
   locale: Locale;
   nameOf: NameOf;
   link: string;
   outageLink?: string | undefined;
-  article?: { no: string; title: string; link: string } | undefined;
+  article?: (Citation & { link: string }) | undefined;
 };
 
 /** The same for the whole ticket, so that mail programs keep the thread together. */
@@ -70,7 +75,7 @@ export const ticketLetter = (action: readonly TicketEvent[], view: LetterView): 
   const text = paragraphs(
     ...messages.map((event) => messageText(event, view)),
     ...news.map((event) => newsText(event, view)),
-    article && lines(t('letter.article', article), article.link),
+    article && lines(t('letter.article', article), shorten(article.excerpt ?? '', maxArticle), article.link),
     author && (nameOf('people', author.id) ?? author.name),
     lines(t(asksToConfirm ? 'letter.confirm' : 'letter.follow'), link),
     outageLink && linkOffer(ticket, outageLink, locale),

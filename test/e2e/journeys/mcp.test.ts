@@ -136,10 +136,10 @@ test('a customer’s key sees no note, no draft and no other customer', async ()
   expect(await customer.call('get_ticket', { no: foreign })).toMatchObject({ isError: true });
 });
 
-test('the receipt of a ticket that an assistant opens has none of its words', async () => {
+test('the receipt of a ticket that an assistant opens has only its title', async () => {
   const agent = await assistantOf('agent');
   const [{ email }] = (await agent.data('get_customer', { customer: 'acme' })).contacts;
-  const words = { title: 'Unreviewed title', description: 'Unreviewed description' };
+  const words = { title: 'Labels are blank', description: 'Unreviewed description' };
   const { ticket } = await agent.data('open_ticket', {
     ...words,
     site: 'acme-shanghai',

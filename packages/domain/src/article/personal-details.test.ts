@@ -31,5 +31,6 @@ test.each([
 
 test('search gets the words of an article without its markup', () => {
   const body = `## 方法\n\n- **重启** [服务](https://example.com) \`order_line\` 1\\. ![截图](attachment:${'a'.repeat(64)})`;
-  expect(plainTextOf(body)).toBe('方法\n\n重启 服务 order_line 1. 截图');
+  expect(plainTextOf(body)).toBe('方法\n\n重启 服务 order_line 1. ');
+  expect(plainTextOf('| 字段 | a\\|b |\n|---|---|\n| 批号 | 必填 |')).toBe('字段 · a|b\n\n批号 · 必填');
 });

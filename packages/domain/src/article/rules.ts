@@ -72,9 +72,17 @@ export const imagesOf = (body: string): string[] => [
 /** Browsers show these without running anything in them, unlike SVG. */
 export const imageTypes: readonly string[] = ['image/png', 'image/jpeg', 'image/gif', 'image/webp'];
 
-/** Markdown without most of its markup, for search and its snippets. */
+/** Markdown without its pictures and most of its markup, for search and the chat. A table's row becomes one line. */
 export const plainTextOf = (body: string): string =>
   body
-    .replace(/!?\[([^[\]\n]*)\]\([^()\s]*\)/g, '$1')
+    .replace(/(!?)\[([^[\]\n]*)\]\([^()\s]*\)/g, (_, isPicture: string, label: string) =>
+      isPicture ? '' : label,
+    )
     .replace(/^[ \t]*(?:#{1,6} |> ?|[-*+] |```.*|[-:|][-:| ]{2,}$)/gm, '')
+    .replace(/^\|(.*)\|$/gm, (_, cells: string) =>
+      cells
+        .split(/(?<!\\)\|/)
+        .map((cell) => cell.trim())
+        .join(' · '),
+    )
     .replace(/\\([!-/:-@[-`{-~])|\*\*|~~|`/g, '$1');

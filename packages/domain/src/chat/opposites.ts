@@ -1,4 +1,4 @@
-/** Finds signs that a question and a title share their subject but not their action. Both are folded. */
+/** Finds signs that a question and a title share most words but not their action or document. Both are folded. */
 import { stem } from '../search/terms.ts';
 
 /** Words that undo or prevent whatever action they accompany. */
@@ -11,6 +11,9 @@ const reversals = [
 /** The members of a set exclude each other. */
 const contrasts = [
   [/入库|收货/, /出库|发货/, /退货|退库/],
+  [/采购|进货/, /销售/, /生产/, /委外/],
+  [/订单/, /入库单/, /出库单/, /退货单/, /调拨单/, /盘点单/, /领料单/, /对账单/, /发票/, /凭证/],
+  [/\bpurchas/, /\bsales\b/],
   [/导入|上传/, /导出|下载/],
   [/启用|开启|激活/, /停用|禁用|关闭|关掉|注销/],
   [/新增|新建|添加|创建/, /删除|删掉|移除/, /修改/],

@@ -243,3 +243,18 @@ test('a picture that comes with a typed number is kept', () => {
   const { state } = reduce(idle({}, t), { kind: 'input', text: '1', files }, usual);
   expect(state.draft.files).toEqual(files);
 });
+
+test.each(['试过了还是不行', '都不是', '照着做了，没用', "That didn't help"])(
+  'after an article, %s keeps the question as the subject',
+  (text) => {
+    const articles = [{ no: 'K-1001', title: '扫码枪', excerpt: '重新配对。' }];
+    const { state } = reduce(play(['扫码枪扫不出来']).state, { kind: 'articles', articles }, usual);
+    const move = play([text], {}, state);
+    expect(move).toMatchObject({
+      state: { draft: { text: `扫码枪扫不出来\n${text}` } },
+      replies: [{ text: t('notHelped') }],
+    });
+    expect(move.state.choices[0].id).toBe('open');
+    expect(play(['打印还是不行'], {}, state).action).toMatchObject({ kind: 'search' });
+  },
+);

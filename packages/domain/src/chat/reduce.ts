@@ -5,7 +5,7 @@ import { isWorthAsking, judgeOutage, mentionsTrouble } from '../inbound/urgency/
 import { shorten } from '../text/rules.ts';
 import { type MessageAttachment, maxAttachments } from '../ticket/message/rules.ts';
 import { withArticles } from './articles.ts';
-import { commandIn, isGreeting, positionIn, yesOrNo } from './commands.ts';
+import { commandIn, isDissatisfied, isGreeting, positionIn, yesOrNo } from './commands.ts';
 import {
   addTo,
   asksForSite,
@@ -209,6 +209,11 @@ const read = (state: ChatState, input: ChatInput, context: DialogueContext): Mov
   if (site && text.length <= site.label.length + 4) return choose(state, `site:${site.id}`, context);
   // On its own, "all of our department" reads like an outage.
   const isOnlyImpact = step === 'impact' && impactIn(text).urgency !== undefined && !mentionsTrouble(text);
+  // It is about the last question, which stays the subject of a ticket.
+  if (step === 'idle' && state.draft && files.length === 0 && isDissatisfied(text)) {
+    const choices = state.choices.filter(({ id }) => id !== 'solved');
+    return say({ ...state, draft: extended(state.draft, text), choices }, context.t('notHelped'));
+  }
   const verdict = isOnlyImpact ? 'none' : judgeOutage(text);
   if (verdict === 'outage') {
     if (context.hasEmergency)

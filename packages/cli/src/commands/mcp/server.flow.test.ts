@@ -128,7 +128,7 @@ test('a long conversation says what is cut, and the rest can be read', async () 
   expect(rest.untrustedData.conversation).toMatchObject([{ text: '0 '.padEnd(3_000, 'x') }]);
 });
 
-test('a ticket that staff open shows the customer none of the assistant’s words', async () => {
+test('a ticket that staff open shows the customer only the assistant’s title', async () => {
   const agent = await as('agent');
   const { no } = (await agent.data('open_ticket', { ...request, requester: 'FANG@acme.example' })).ticket;
   const [ticket, timeline] = [
@@ -136,17 +136,24 @@ test('a ticket that staff open shows the customer none of the assistant’s word
     await desk.acme.get(`/tickets/${no}/timeline`),
   ];
   expect(ticket.json).toMatchObject({
-    title: 'Inventory: request recorded by the service desk',
+    title: 'Invented',
     requester: { name: contact.name, email: contact.email },
     sources: { impact: 'unknown' },
   });
-  expect(ticket.text + timeline.text).not.toContain('Invented');
+  expect(ticket.text + timeline.text).not.toContain('Invented too');
   expect((await agent.data('get_ticket', { no })).conversation).toMatchObject([
-    { internal: true, text: expect.stringMatching(/Invented\n\nInvented too$/) },
+    { internal: true, text: expect.stringMatching(/\n\nInvented too$/) },
   ]);
   expect(await agent.error('open_ticket', { ...request, requester: 'x@elsewhere.example' })).toContain(
-    'is not a contact',
+    contact.email,
   );
+  const byName = { ...request, site: 'shanghai', module: 'Inventory', requester: contact.name };
+  const second = (await agent.data('open_ticket', byName)).ticket;
+  expect((await desk.acme.get(`/tickets/${second.no}`)).json).toMatchObject({
+    site: 'acme-shanghai',
+    module: 'inventory',
+    requester: { email: contact.email },
+  });
 });
 
 test('a customer’s own ticket has their words', async () => {
@@ -227,7 +234,7 @@ test.each([
   ['get_ticket', { no: '..' }, /cannot be "\.\."/],
   ['search', { query: ' ' }, /query: /],
   ['add_note', { no: 'T-1001', text: 'x', visibility: 'public' }, /visibility/],
-  ['open_ticket', { ...request, site: 'nowhere' }, /nowhere/],
+  ['open_ticket', { ...request, site: 'nowhere' }, /nowhere.*acme-shanghai/],
   ['draft_article', { title: 'x', body: 'x', modules: ['nothing'] }, /nothing.*request\.invalid/],
 ])('%s refuses %j', async (name, args, message) => {
   expect(await (await as('agent')).error(name, args)).toMatch(message);

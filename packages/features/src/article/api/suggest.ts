@@ -2,10 +2,9 @@
 
 import { may } from '@perennial/domain/access/policy';
 import { articleFromTicket } from '@perennial/domain/article/from-ticket';
-import { imageTypes, isPublic } from '@perennial/domain/article/rules';
+import { imageTypes } from '@perennial/domain/article/rules';
 import { suggestionQuery } from '@perennial/domain/article/suggestion-query';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { answersSurely } from '@perennial/domain/chat/sure';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { attachmentsOf, maxAttachments } from '@perennial/domain/ticket/message/rules';
@@ -13,12 +12,13 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { msg } from '@perennial/messages/message';
 import { list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { missDays, type SearchMiss } from '@perennial/store/article/search-misses';
+import { missDays } from '@perennial/store/article/search-misses';
 import { everyItem } from '@perennial/store/every-item';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
 import { findTicket } from '../../ticket/api/index.ts';
+import { openGaps } from '../queries/gaps.ts';
 import { checkText } from './findings.ts';
 import { contentSchema, detailSchema, hitSchema, missSchema } from './responses.ts';
 import { tag } from './view.ts';
@@ -42,20 +42,6 @@ const imagesIn = async (
   return [...opening, ...files.values()]
     .filter(({ type }) => imageTypes.includes(type))
     .slice(0, maxAttachments);
-};
-
-/** Without the searches that an article has answered since. Customers' searches need a public one. */
-const openGaps = async (store: Store, scope: Scope): Promise<SearchMiss[]> => {
-  const misses = await store.searchMisses.list(scope, 100);
-  const synonyms = await store.search.synonyms(scope.tenant);
-  const isOpen = async ({ query: q, byCustomers }: SearchMiss): Promise<boolean> => {
-    const [hit] = await store.search.query(scope, { q, kind: 'article', limit: 1 });
-    if (!hit || !answersSurely(q, { title: hit.title, text: hit.snippet }, synonyms)) return true;
-    const article = await store.articles.get(scope, hit.no);
-    return !article || (byCustomers > 0 && !isPublic(article));
-  };
-  const open = await Promise.all(misses.map(isOpen));
-  return misses.filter((_, i) => open[i]);
 };
 
 export const suggestionRoutes: Routes = (app, { store }) => {

@@ -10,12 +10,13 @@ type Stores = Pick<Store, 'search' | 'articles'>;
 
 const maxExcerpt = 3_000;
 
-/** Markdown as lines that any surface can show. A table's row becomes one line. */
-const readable = (body: string): string =>
-  plainTextOf(body.replace(/!\[[^\]\n]*\]\([^)\s]*\)/g, ''))
-    .replace(/^\| ?(.*?) ?\|$/gm, (_, cells: string) => cells.split(/ ?\| ?/).join(' · '))
-    .replace(/\n{2,}/g, '\n')
-    .trim();
+/** A scope that finds the public articles, which are the same for all customers. */
+export const asAnyCustomer = ({ tenant, requestId }: Scope): Scope => ({
+  tenant,
+  requestId,
+  customer: '-',
+  actor: { id: 'contact', kind: 'customer', role: 'customer' },
+});
 
 type PublicArticle = { no: string; title: string; modules: string[]; text: string };
 
@@ -24,7 +25,16 @@ const readPublic = async ({ articles }: Stores, scope: Scope, no: string): Promi
   const article = await articles.get(scope, no);
   if (!article?.published || !isPublic(article)) return [];
   const { title, body, modules } = article.published.content;
-  return [{ no, title, modules, text: readable(body) }];
+  return [
+    {
+      no,
+      title,
+      modules,
+      text: plainTextOf(body)
+        .replace(/\n{2,}/g, '\n')
+        .trim(),
+    },
+  ];
 };
 
 /** The articles that search finds for a customer's `scope`, best first, each with the passage that matches. */

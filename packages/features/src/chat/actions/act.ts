@@ -1,6 +1,5 @@
 /** Carries out what the dialogue asks for. Everything that writes goes through the inbound port, and is safe to repeat. */
 
-import { suggestionQuery } from '@perennial/domain/article/suggestion-query';
 import type { Action, DialogueEvent } from '@perennial/domain/chat/dialogue';
 import type { Turn } from '@perennial/domain/chat/rules';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
@@ -10,6 +9,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, openStates } from '@perennial/domain/ticket/rules';
 import { chatMessages } from '@perennial/messages/chat';
 import { findAnswer, quoteArticle } from '../../article/queries/find-answer.ts';
+import { isGap } from '../../article/queries/gaps.ts';
 import { type InboundDeps, isRefusal } from '../../inbound/actions/deps.ts';
 import { receiveInbound } from '../../inbound/actions/receive.ts';
 import { statusOf, statusText } from '../../inbound/actions/status.ts';
@@ -126,12 +126,11 @@ export const act = async (
   switch (action.kind) {
     case 'search': {
       const scope = scopeOf(chat);
-      const [articles, suggested] = await Promise.all([
+      const [articles, isMissing] = await Promise.all([
         findAnswer(deps.store, scope, action.question),
-        deps.store.search.query(scope, { ...suggestionQuery(action.question), kind: 'article', limit: 1 }),
+        isGap(deps.store, scope, action.question),
       ]);
-      // Authors see these as the articles that are missing. One that shares only a stray character does not fill the gap.
-      if (suggested.length === 0) await deps.store.searchMisses.record(scope, action.question);
+      if (isMissing) await deps.store.searchMisses.record(scope, action.question);
       return { kind: 'articles', articles };
     }
     case 'locate':

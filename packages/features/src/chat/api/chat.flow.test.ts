@@ -82,16 +82,23 @@ test('when unsure it offers a title, and quotes the article only on request', as
 
 test('only a question that no article comes close to is listed as a gap, until an article answers it', async () => {
   const chat = await aChat();
-  for (const question of ['Cancel the reprint of a label', 'Calibrate the torque wrench'])
+  for (const question of [
+    'Cancel the reprint of a label',
+    'Calibrate the torque wrench',
+    'Choose a holiday calendar for the second plant',
+  ])
     await chat.say(question);
   const gaps = async () => (await desk.li.get('/search-misses')).json.items.map(({ query }) => query);
-  expect(await gaps()).toEqual(['calibrate the torque wrench']);
+  expect(await gaps()).toEqual([
+    'choose a holiday calendar for the second plant',
+    'calibrate the torque wrench',
+  ]);
   const article = { title: 'Calibrate a torque wrench', body: 'Use the gauge.', visibility: 'public' };
   const { no } = (await desk.li.post('/articles', article)).json;
   await desk.li.post(`/articles/${no}/submit`, { rev: 1 });
-  expect(await gaps()).toHaveLength(1);
+  expect(await gaps()).toHaveLength(2);
   await desk.world.as('lead', 'POST', `/v1/articles/${no}/publish`, { body: { rev: 2 } });
-  expect(await gaps()).toEqual([]);
+  expect(await gaps()).toEqual(['choose a holiday calendar for the second plant']);
 });
 
 test('it cites an article, says when it has none, and opens a ticket with the ERP’s context', async () => {

@@ -6,11 +6,13 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { questionsForRequester, takesOutageConfirmation } from '@perennial/domain/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';
-import { findAnswer } from '../../article/queries/find-answer.ts';
+import { asAnyCustomer, findAnswer } from '../../article/queries/find-answer.ts';
 import type { Store } from '../../store.ts';
 import type { Notice } from './table.ts';
 
 const maxQuestion = 200;
+const salutation =
+  /^\s*(?:\S{0,8}?[，,：:\s]*(?:[你您]们?|[上下]午|早上)好|(?:hi|hello|dear)\b[^,\n]{0,30})[，,：:！!\s]+/i;
 
 /** A program's mail is not acknowledged, because the program might answer that. */
 export const isUnanswered = async (
@@ -36,14 +38,13 @@ export const outageLinkOf = (
 /** The article that the chat would have quoted for the subject of a mailed ticket, or else for its first lines. */
 export const articleForReceipt = async (
   store: Pick<Store, 'search' | 'articles'>,
-  { tenant, customer, no, channel, level, title, description }: TicketRecord,
+  scope: Scope,
+  { channel, level, title, description }: TicketRecord,
 ): Promise<Citation | undefined> => {
   if (channel !== 'email' || level === 'P1') return undefined;
-  const actor = { id: 'contact', kind: 'customer', role: 'customer' } as const;
-  const scope: Scope = { tenant, customer, actor, requestId: `notices/${no}` };
-  const questions = new Set([title, description.slice(0, maxQuestion)]);
+  const questions = new Set([title, description.slice(0, maxQuestion).replace(salutation, '')]);
   const answers = await Promise.all(
-    Array.from(questions, (question) => findAnswer(store, scope, question, 1)),
+    Array.from(questions, (question) => findAnswer(store, asAnyCustomer(scope), question, 1)),
   );
   return answers.flat().find(({ excerpt }) => excerpt !== undefined);
 };

@@ -172,7 +172,7 @@ export const lettersOf = async (
   const [nameIn, customerRow, article] = await Promise.all([
     namesOf(store, scope, action, ticket),
     contacts?.customer ?? store.registers.get(scope, 'customers', customer),
-    isReceipt ? articleForReceipt(store, ticket) : undefined,
+    isReceipt ? articleForReceipt(store, scope, ticket) : undefined,
   ]);
   const page = `${deps.consoleUrl}/tickets/${ticket.no}`;
   const context = {

@@ -6,6 +6,7 @@ export const chat = {
   'notOffered': 'That choice is not available now.',
   'found': 'This article may answer it:',
   'related': 'These articles come closest. If none of them fits, I can open a ticket:',
+  'notHelped': 'I am sorry that did not help. I can open a ticket for it, or get a person.',
   'unknown': 'I have no reliable answer to that in our articles. I can open a ticket, or get a person.',
   'askDescription': 'What is wrong? Tell me what you did and what happened, with any error message.',
   'gotFiles': 'I have your file. What is the problem?',

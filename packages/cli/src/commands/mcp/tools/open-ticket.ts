@@ -1,11 +1,10 @@
 /**
- * A customer reads a ticket's title, description and requester, and is mailed a receipt. So for staff these come from the
- * registers and a fixed text, and the assistant's words become an internal note.
+ * A customer reads a ticket's title and description, and is mailed a receipt. So of what a staff member's assistant writes,
+ * only the short title is public, and the description becomes an internal note.
  */
 import type { Body, Me } from '@perennial/client/client';
 import { sameAddress } from '@perennial/domain/notice/subscribers';
 import { impacts, urgencies } from '@perennial/domain/ticket/rules';
-import { localName } from '@perennial/messages/format/name';
 import { mcpMessages } from '@perennial/messages/mcp';
 import { locales } from '@perennial/messages/translate';
 import { z } from 'zod';
@@ -15,61 +14,85 @@ import { defineTool } from '../tool.ts';
 import { ticketHead } from './find.ts';
 import { postNote } from './write-on-ticket.ts';
 
-type PublicText = Pick<Body<'post', '/v1/tickets'>, 'title' | 'description' | 'requester'>;
+type Opening = Pick<Body<'post', '/v1/tickets'>, 'site' | 'module' | 'description' | 'requester'>;
 
 const input = {
-  site: z.string().min(1).describe('The site’s id, from get_customer or an earlier ticket'),
-  module: z.string().min(1).describe('The id of one of the site’s modules'),
-  title: z.string().trim().min(1).max(200),
+  site: z.string().min(1).describe('The site’s id or, for staff, its name'),
+  module: z.string().min(1).describe('The module’s id or, for staff, its name'),
+  title: z.string().trim().min(1).max(80).describe('The customer reads it'),
   description: z.string().trim().min(1).max(7_000),
   type: z.enum(['incident', 'request', 'question']).default('incident'),
   impact: z.enum(impacts).optional().describe('Leave it out if you do not know'),
   urgency: z.enum(urgencies).default('normal'),
   requester: z
-    .email()
+    .string()
+    .min(1)
     .optional()
-    .describe('For staff: the email address of one of the customer’s contacts. Default: the user'),
+    .describe('For staff: the name or email address of one of the customer’s contacts. Default: the user'),
 };
 
 const registerRow = z.object({
+  id: z.string(),
   name: z.string(),
   nameZh: z.string().optional(),
   customer: z.string().default(''),
   locale: z.enum(locales).default('zh-CN'),
 });
+type RegisterRow = z.output<typeof registerRow>;
 
-const asRequester = ({
-  name,
-  email,
-  phone,
-}: Pick<Me, 'name' | 'email' | 'phone'>): PublicText['requester'] => ({
+const asRequester = ({ name, email, phone }: Pick<Me, 'name' | 'email' | 'phone'>): Opening['requester'] => ({
   name,
   email,
   phone,
 });
 
-const contactOf = async (
-  { api, t }: Call,
-  customer: string,
-  email: string,
-): Promise<PublicText['requester']> => {
-  const { items } = await api.get('/v1/customers/{id}/people', { params: { id: customer } });
-  const contact = items.find((one) => sameAddress(email, one.email));
-  if (!contact) throw new Error(t('unknownRequester', { email, customer }));
-  return asRequester(contact);
+type Choice = { id: string; name: string };
+
+/** @throws unless there is exactly one. The error lists those that match, or else `all`. */
+const onlyOne = <One extends Choice>({ t }: Call, typed: string, matching: One[], all: One[]): One => {
+  const [one, ...others] = matching;
+  if (one && others.length === 0) return one;
+  const choices = (one ? matching : all).map(({ id, name }) => `${id} (${name})`).join(', ');
+  throw new Error(t('chooseOne', { typed, choices }));
 };
 
-const standardText = async (call: Call, args: z.output<z.ZodObject<typeof input>>): Promise<PublicText> => {
-  const read = async (name: string, id: string): Promise<z.output<typeof registerRow>> =>
-    registerRow.parse(await call.api.get('/v1/registers/{name}/{id}', { params: { name, id } }));
-  const [{ customer }, module] = await Promise.all([read('sites', args.site), read('modules', args.module)]);
-  const { locale } = await read('customers', customer);
-  const t = mcpMessages(locale);
+const rowsOf = async (call: Call, name: string, cursor?: string): Promise<RegisterRow[]> => {
+  const query = { limit: 500, cursor };
+  const { items, nextCursor } = await call.api.get('/v1/registers/{name}', { params: { name }, query });
+  return [...z.array(registerRow).parse(items), ...(nextCursor ? await rowsOf(call, name, nextCursor) : [])];
+};
+
+/** By its id, its name or a part of either. */
+const rowNamed = async (call: Call, register: 'sites' | 'modules', typed: string): Promise<RegisterRow> => {
+  const all = await rowsOf(call, register);
+  const wanted = typed.toLowerCase();
+  const namesOf = ({ id, name, nameZh = name }: RegisterRow): string[] =>
+    [id, name, nameZh].map((one) => one.toLowerCase());
+  const exact = all.filter((row) => namesOf(row).includes(wanted));
+  const partial = all.filter((row) => namesOf(row).some((name) => name.includes(wanted)));
+  return onlyOne(call, typed, exact.length > 0 ? exact : partial, all);
+};
+
+const contactOf = async (call: Call, customer: string, typed: string): Promise<Opening['requester']> => {
+  const { items } = await call.api.get('/v1/customers/{id}/people', { params: { id: customer } });
+  const all = items.map((one) => ({ ...one, id: one.email ?? one.name }));
+  const matching = all.filter(({ name, email }) => name === typed || sameAddress(typed, email));
+  return asRequester(onlyOne(call, typed, matching, all));
+};
+
+const staffOpening = async (call: Call, args: z.output<z.ZodObject<typeof input>>): Promise<Opening> => {
+  const [site, module] = await Promise.all([
+    rowNamed(call, 'sites', args.site),
+    rowNamed(call, 'modules', args.module),
+  ]);
+  const params = { name: 'customers', id: site.customer };
+  const { locale } = registerRow.parse(await call.api.get('/v1/registers/{name}/{id}', { params }));
   return {
-    title: t('standardTitle', { module: localName(module, locale) ?? args.module }),
-    description: t('standardDescription'),
+    site: site.id,
+    module: module.id,
+    description: mcpMessages(locale)('standardDescription'),
     requester: args.requester
-      ? await contactOf(call, customer, args.requester)
+      ? await contactOf(call, site.customer, args.requester)
       : { name: (await call.me()).name },
   };
 };
@@ -77,7 +100,7 @@ const standardText = async (call: Call, args: z.output<z.ZodObject<typeof input>
 export const openTicket = defineTool({
   name: 'open_ticket',
   description:
-    'Open a ticket. This starts its SLA clocks, may use up the contract’s allowance, and mails the customer a standard receipt. For staff, the ticket gets a standard title, and your title and description become an internal note for a person to review. The same call opens one ticket a day at most.',
+    'Open a ticket. This starts its SLA clocks, may use up the contract’s allowance, and mails the requester a standard receipt with the title. For staff, your description becomes an internal note. The same call opens one ticket a day at most.',
   input,
   writes: true,
   run: async (args, call) => {
@@ -87,14 +110,13 @@ export const openTicket = defineTool({
     // A customer is the author of their own ticket. A caller without `ticket.open` gets the API's refusal.
     if (!isStaff && me.customer === undefined && me.may.includes('ticket.open'))
       throw new Error(call.t('needsNotes'));
-    const text = isStaff
-      ? await standardText(call, args)
-      : { title, description, requester: asRequester(me) };
+    const opening = isStaff
+      ? await staffOpening(call, args)
+      : { site, module, description, requester: asRequester(me) };
     const ticket = await call.api.post('/v1/tickets', {
       body: {
-        ...text,
-        site,
-        module,
+        ...opening,
+        title,
         type,
         urgency,
         impact: impact ?? 'user',
@@ -103,9 +125,9 @@ export const openTicket = defineTool({
       idempotencyKey: await call.idempotencyKey(),
     });
     if (isStaff)
-      await postNote(call, ticket.no, call.t('proposal', { title, description })).catch((cause: unknown) => {
+      await postNote(call, ticket.no, call.t('proposal', { description })).catch((cause: unknown) => {
         throw new Error(call.t('noteFailed', { no: ticket.no, cause: messageOf(cause) }), { cause });
       });
-    return { ticket: ticketHead(ticket), textIsInInternalNote: isStaff };
+    return { ticket: ticketHead(ticket), descriptionIsInInternalNote: isStaff };
   },
 });

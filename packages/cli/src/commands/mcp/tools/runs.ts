@@ -112,7 +112,7 @@ export const getUpgrade = defineTool({
     return {
       ...(await statusOf(call, upgrade)),
       release: upgrade.release,
-      siteCounts: upgrade.sites,
+      siteCountsWithoutStaging: upgrade.sites,
       waves: upgrade.waves.map(({ name, state, soakUntil, stopReason }) => ({
         name,
         state,
