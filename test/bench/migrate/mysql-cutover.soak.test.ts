@@ -54,6 +54,9 @@ test('through the site agent, a rollback waits until unmigrated entries are acce
   const around = async (work, product, run, newErp) => {
     if (run.phase !== 'hypercare') return work();
     await textRows(newErp, 'UPDATE material SET tenant = 2 WHERE id <= 20');
+    // Their names sort first, and are longer than an ordinary finding may be.
+    for (let i = 0; i < 10; i += 1)
+      await textRows(newErp, `CREATE TABLE ${'a'.repeat(40)}_${i} AS SELECT 1 AS n`);
     await expect(work()).rejects.toThrow('material.tenant');
     expect(await textRows(newErp, 'SELECT side FROM perennial_alias')).toEqual([['target']]);
     await product.acceptRisk(run.no, 'L0.back.unmigrated');

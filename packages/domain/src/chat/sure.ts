@@ -15,7 +15,7 @@ const keywordsOf = (text: string): string =>
     .join(' ');
 
 /** A unit is a word, or a Han character. It is found if any of its keys is: for a character, a bigram that it is in. */
-type Unit = { text: string; keys: string[]; weight: number; code?: true };
+type Unit = { text: string; keys: string[]; weight: number; isHan?: true; code?: true };
 
 /** `cancelled` and `cancel` are one word. */
 const rootOf = (word: string): string => stem(word.toLowerCase()).replace(/(.)\1$/, '$1');
@@ -31,6 +31,7 @@ const unitsOf = (text: string): Unit[] =>
           ...(i + 1 < han.length ? [`${one}${han[i + 1]}`] : []),
         ],
         weight: han.length === 1 ? 0.25 : 0.5,
+        isHan: true,
       }));
     }
     const whole = token.parts.join('').toLowerCase();
@@ -71,6 +72,18 @@ const exchangesWord = (asked: Unit[], titled: Unit[]): boolean => {
   return start >= 0 && end >= 0 && middles.every((units) => units.length > 0 && weightOf(units) <= 1);
 };
 
+/** Whether each begins with a word of its own, as 客户对账单 and 供应商对账单 do. That word is then its subject. */
+const namesOtherSubject = (asked: Unit[], titled: Unit[]): boolean => {
+  const leadsAlone = (own: Unit[], other: Unit[]): boolean => {
+    const [firstShared] = foundIn(own, new Set(other.flatMap(({ keys }) => keys)));
+    return (
+      firstShared !== undefined &&
+      weightOf(own.slice(0, own.indexOf(firstShared)).filter(({ isHan }) => isHan)) >= 1
+    );
+  };
+  return leadsAlone(asked, titled) && leadsAlone(titled, asked);
+};
+
 const lacksAction = (howTo: string, keys: Set<string>): boolean => {
   const action = actionOf(howTo) ?? '';
   return keywordsOf(action).trim() !== '' && shareIn(unitsOf(action), keys) < 1;
@@ -102,6 +115,6 @@ export const answersSurely = (
   const sharesOnlyDevice = codes.length > 0 && ofQuestion < 1 && ofTitle < 0.8;
   const isOtherAction =
     exchangesWord(asked, titled) || lacksAction(title, questionKeys) || lacksAction(question, contentKeys);
-  if (sharesOnlyTopic || sharesOnlyDevice || isOtherAction) return false;
+  if (sharesOnlyTopic || sharesOnlyDevice || isOtherAction || namesOtherSubject(asked, titled)) return false;
   return 0.65 * ofQuestion + 0.35 * ofTitle >= minAgreement;
 };

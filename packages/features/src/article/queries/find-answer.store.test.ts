@@ -27,8 +27,8 @@ beforeAll(async () => {
 afterAll(() => store.close());
 
 test.each([
-  ['Chinese and English', 'mixed', own('questions.tsv'), 98, 40],
-  ['colloquial', 'spoken', ofBench('chat/tuning.tsv'), 95, 18],
+  ['Chinese and English', 'mixed', own('questions.tsv'), 98, 38],
+  ['colloquial', 'spoken', ofBench('chat/tuning.tsv'), 95, 16],
   ['paraphrased', 'mixed', paraphrased.map(([title, , question]) => [question, title]), 88, 1],
 ])(
   '%s questions are shown their article, and seldom quoted another',

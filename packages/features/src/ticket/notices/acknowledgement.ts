@@ -35,14 +35,15 @@ export const outageLinkOf = (
     ? `${consoleUrl}/hooks/outage/${record.tenant}/${outageToken(ringOf(master).active, record.tenant, record.no)}`
     : undefined;
 
-/** The article that the chat would have quoted for the subject of a mailed ticket, or else for its first lines. */
+/** The article that the chat would have quoted for the subject of a mailed ticket, or else for its first line. */
 export const articleForReceipt = async (
   store: Pick<Store, 'search' | 'articles'>,
   scope: Scope,
   { channel, level, title, description }: TicketRecord,
 ): Promise<Citation | undefined> => {
   if (channel !== 'email' || level === 'P1') return undefined;
-  const questions = new Set([title, description.slice(0, maxQuestion).replace(salutation, '')]);
+  const [firstLine = ''] = description.slice(0, maxQuestion).replace(salutation, '').trim().split('\n');
+  const questions = new Set([title, firstLine]);
   const answers = await Promise.all(
     Array.from(questions, (question) => findAnswer(store, asAnyCustomer(scope), question, 1)),
   );
