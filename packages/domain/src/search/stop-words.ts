@@ -26,11 +26,20 @@ export const weightOfWord = (word: string): number => weights.get(word.toLowerCa
 
 const segmenter = new Intl.Segmenter('zh', { granularity: 'word' });
 
-/** The weight of the word that each character is in: 会 is a stop word, but 会计 is not. */
-export const characterWeights = (run: readonly string[]): number[] =>
-  [...segmenter.segment(run.join(''))].flatMap(({ segment }) => {
+/** ERP terms that the dictionary would take for stop words, or split into them. */
+const terms = /(往来|对账|对冲|过账|在途|在库|在制|请购|请款|来料|要货|到货|去向)/;
+
+const weightsOfWords = (text: string): number[] =>
+  [...segmenter.segment(text)].flatMap(({ segment }) => {
     const characters = [...segment];
     // The dictionary also has phrases, such as 我想 and 还是.
     const weight = weights.get(segment) ?? Math.max(...characters.map(weightOfWord));
     return characters.map(() => weight);
   });
+
+/** The weight of the word that each character is in: 会 is a stop word, but 会计 is not. */
+export const characterWeights = (run: readonly string[]): number[] =>
+  run
+    .join('')
+    .split(terms)
+    .flatMap((part, i) => (i % 2 === 1 ? [...part].map(() => 1) : weightsOfWords(part)));

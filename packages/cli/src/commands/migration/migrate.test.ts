@@ -612,7 +612,7 @@ const sealHash = textHash(reportText(sealed));
 const document = { hash: sealHash, sealedAt: sealed.asOf, report: sealed, trail: { recorded: sealHash } };
 const report = (over: { table?: object; plan?: object; trail?: object; document?: object } = {}) => ({
   document: { ...document, ...over.document },
-  run: { no: 'M-1', planHash: planHash(aPlan()), tables: [{ ...counted, ...over.table }] },
+  run: { no: 'M-1', risks: [], planHash: planHash(aPlan()), tables: [{ ...counted, ...over.table }] },
   plan: { hash: planHash(aPlan()), plan: aPlan(), ...over.plan },
   trail: { events: 12, ...over.trail },
 });

@@ -18,7 +18,6 @@ import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
 import { findTicket } from '../../ticket/api/index.ts';
-import { openGaps } from '../queries/gaps.ts';
 import { checkText } from './findings.ts';
 import { contentSchema, detailSchema, hitSchema, missSchema } from './responses.ts';
 import { tag } from './view.ts';
@@ -110,6 +109,6 @@ export const suggestionRoutes: Routes = (app, { store }) => {
     summary: `List the 100 most frequent searches of the last ${missDays} days that found nothing`,
     tag,
     response: list(missSchema),
-    handle: async (c, { respond }) => respond({ items: await openGaps(store, c.var.scope) }),
+    handle: async (c, { respond }) => respond({ items: await store.searchMisses.list(c.var.scope, 100) }),
   });
 };
