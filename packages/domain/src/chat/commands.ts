@@ -53,8 +53,12 @@ export const isGreeting = (text: string): boolean =>
     bare(text),
   );
 
+/** The pattern below backtracks exponentially on repeated words, and such a remark is short. */
+const maxRemark = 40;
+
 /** Whether the text only says that the answer has not helped. */
 export const isDissatisfied = (text: string): boolean =>
+  bare(text).length <= maxRemark &&
   /^(?:(?:我|都|也|已经?|照着?|按|这样|上面|文章|说的|[试做弄看]过?了?|了|还是|仍然?|依然|但是?|可是|这些?|那个|\s)*(?:不行|没有?用|不管用|没有?解决|不对|不是|一样|老样子|不好使|看不懂|没找到|找不到)[了的]?\s?)+$|^(?:(?:i|it|that|this|those|tried|but|still)\s)*(?:(?:did ?nt|did not|does ?nt|does not) (?:help|work)|not (?:working|helpful|it)|no luck|the same|none of (?:these|those|them))$/.test(
     bare(text),
   );

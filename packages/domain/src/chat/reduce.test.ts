@@ -256,5 +256,6 @@ test.each(['试过了还是不行', '都不是', '照着做了，没用', "That 
     });
     expect(move.state.choices[0].id).toBe('open');
     expect(play(['打印还是不行'], {}, state).action).toMatchObject({ kind: 'search' });
+    expect(play(['试了'.repeat(900)], {}, state).replies).not.toEqual(move.replies);
   },
 );
