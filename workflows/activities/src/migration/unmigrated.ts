@@ -60,7 +60,7 @@ export const checkUnmigrated = async (run: OpenRun): Promise<StepResult> => {
 };
 
 /**
- * During the freeze, for what users saved when they were told to. It reads neither the migrated tables nor those that the
+ * During the freeze, for what users saved after the notice to stop. It reads neither the migrated tables nor those that the
  * first check has named, which may be large.
  */
 export const recheckUnmigrated = async (run: OpenRun): Promise<StepResult> => {
