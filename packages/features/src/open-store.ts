@@ -1,8 +1,7 @@
 import type { Evidence } from '@perennial/domain/obligation/rules';
 import { customerLog } from '@perennial/store/audit/customer-log';
 import { guarded } from '@perennial/store/core/outage';
-import { openPlatformStore } from '@perennial/store/open';
-import type { StoreOptions } from '@perennial/store/ports';
+import { openPlatformStore, type StoreOptions } from '@perennial/store/open';
 import { annualReports } from './annual-review/queries/repository.ts';
 import { yearReads } from './contract-year/queries/reads.ts';
 import { reportStanding } from './correction/queries/standing.ts';

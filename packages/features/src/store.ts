@@ -2,7 +2,7 @@ import type { Standing } from '@perennial/domain/correction/rules';
 import type { StandardRecord } from '@perennial/domain/record/define';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { CustomerLog } from '@perennial/store/audit/customer-log';
-import type { PlatformStore } from '@perennial/store/ports';
+import type { PlatformStore } from '@perennial/store/open';
 import type { RecordRepository, RepositoriesOf } from '@perennial/store/record/repository';
 import type { AnnualReports } from './annual-review/queries/port.ts';
 import type { YearReads } from './contract-year/queries/reads.ts';

@@ -1,4 +1,4 @@
-import type { Page } from './ports.ts';
+import type { Page } from './core/page.ts';
 
 const pageSize = 200;
 

@@ -7,7 +7,7 @@ import { alertRepository } from './alert/repository.ts';
 import { approvalRepository } from './approval/repository.ts';
 import { articleRepository } from './article/repository.ts';
 import { searchMissRepository } from './article/search-misses.ts';
-import { attachmentContents, type Contents } from './attachment/content.ts';
+import { attachmentContents } from './attachment/content.ts';
 import { attachmentRepository } from './attachment/repository.ts';
 import { attachmentStorage } from './attachment/storage.ts';
 import { auditRepository } from './audit/repository.ts';
@@ -38,7 +38,7 @@ import { diagnosisRepository } from './diagnosis/repository.ts';
 import { digestRepository } from './digest/repository.ts';
 import { driftRepository } from './drift/repository.ts';
 import { markTicket, pricedDraws } from './entitlement/mark-ticket.ts';
-import { drawsOf, type Meter, meterOf } from './entitlement/meter.ts';
+import { drawsOf, meterOf } from './entitlement/meter.ts';
 import { entitlementRepository } from './entitlement/repository.ts';
 import { erasureRepository } from './erasure/repository.ts';
 import { exportLog } from './export/log.ts';
@@ -50,23 +50,22 @@ import { inboundRepository } from './inbound/repository.ts';
 import { senderRepository } from './inbound/senders.ts';
 import { jobOutbox } from './job/repository.ts';
 import { keyRepository } from './key/repository.ts';
-import { ringOf } from './master-key/ring.ts';
+import { type MasterKey, ringOf } from './master-key/ring.ts';
 import { keyFollower } from './master-key/state.ts';
 import { migrationRepository } from './migration/repository.ts';
 import { migrationIssueRepository } from './migration-issue/repository.ts';
 import { migrationJobRepository } from './migration-job/repository.ts';
 import { migrationReportRepository } from './migration-report/repository.ts';
 import { noticeRepository } from './notice/repository.ts';
-import { numberGuard } from './number/guard.ts';
+import { type NumberGuardOptions, numberGuard } from './number/guard.ts';
 import { openingRepository } from './opening/repository.ts';
 import { oversightRepository } from './oversight/repository.ts';
 import { pagingRepository } from './paging/repository.ts';
 import { periodicRepository } from './periodic/repository.ts';
-import type { PlatformStore, StoreOptions } from './ports.ts';
 import { quarterlyReportRepository } from './quarterly-report/repository.ts';
 import { queueRepository } from './queue/repository.ts';
 import { recalculationRepository } from './recalculation/repository.ts';
-import { type AnyRecordTypes, type RepositoriesOf, recordRepositories } from './record/repository.ts';
+import { type AnyRecordTypes, recordRepositories } from './record/repository.ts';
 import { registerRepository } from './register/repository.ts';
 import { artefactRepository } from './release/artefacts.ts';
 import { releaseRepository } from './release/repository.ts';
@@ -88,6 +87,7 @@ import { sourceUploadRepository } from './source-upload/repository.ts';
 import { startOutbox } from './start/repository.ts';
 import { knownContracts } from './ticket/known-contracts.ts';
 import { ticketRepository } from './ticket/repository.ts';
+import type { TicketDeps } from './ticket/ticket-deps.ts';
 import { ticketImportRepository } from './ticket-import/repository.ts';
 import { upgradeRepository } from './upgrade/repository.ts';
 import { watchdogRepository } from './watchdog/repository.ts';
@@ -117,20 +117,24 @@ type Modules<Types> = {
   deliveredWork: Parameters<typeof quarterlyReportRepository>[1]['deliveredWork'];
 };
 
-type OpenedStore<Types> = {
-  platform: PlatformStore;
-  records: RepositoriesOf<Types>;
-  /** The rest is for the modules' own queries. */
-  context: StoreContext;
-  contents: Contents;
-  meter: Meter;
-  contractOf: ReturnType<typeof knownContracts>;
+export type StoreOptions = {
+  uri: string;
+  /** How long an operation looks for a server before it fails with `store.unavailable`. Default 3000 ms. */
+  serverSelectionTimeoutMs?: number;
+  now?: () => number;
+  /** 32 bytes that keys and secrets are wrapped with; whoever needs none may leave it out. */
+  masterKey?: MasterKey;
+  /** Where issued numbers are remembered outside the store. Default: in memory only. */
+  numbers?: NumberGuardOptions;
+  /** For a process that can write a ticket's notifications itself. */
+  deliveriesOf?: TicketDeps['deliveriesOf'];
 };
 
+/** Returns the platform's repositories, the records, and what the modules need for their own queries. */
 export const openPlatformStore = <Types extends AnyRecordTypes>(
   options: StoreOptions,
   { recordTypes, prevention, deliveredWork }: Modules<Types>,
-): OpenedStore<Types> => {
+) => {
   const { uri, serverSelectionTimeoutMs = 3_000, now = Date.now, masterKey } = options;
   const client = openClient(uri, { serverSelectionTimeoutMs, maxPoolSize: 40 });
   clients.publish(client);
@@ -163,7 +167,7 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
   const records = recordRepositories(context, client, recordTypes);
   const oversight = oversightRepository(context);
   const registers = registerRepository(context, wrapping);
-  const platform = guarded<PlatformStore>({
+  const platform = guarded({
     tickets: guarded(tickets),
     ticketImports: guarded(ticketImportRepository(context)),
     search: guarded(searchRepository(context)),
@@ -254,16 +258,30 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     audit: guarded(audit),
     seals: guarded(sealRepository(context)),
     reports: guarded(reportRepository(context)),
+    /**
+     * Creates collections and indexes, and migrates an older format. Repeating it changes nothing.
+     * @throws StoreNotUsable for a newer format.
+     */
     ensureIndexes: () =>
       checkServer(db)
         .then(() => finishRestore(db))
         .then(() => setUp(uri, context)),
+    /**
+     * Checks the server, the format and, if the store was opened with one, the master key; migrates an older format.
+     * @throws StoreNotUsable naming the cause and the remedy.
+     */
     checkSetUp: () => finishRestore(db).then(() => checkSetUp(db, context, { uri, ring: masterKeys })),
+    /** Reads one row. @throws StoreNotUsable if a newer build has migrated the store to an incompatible format. */
     checkFormat: async () => void (await formatOf(context)),
+    /** Call it every 5 s. @throws StoreNotUsable if the store was rotated to a master key that this process lacks. */
     followMasterKey: keyFollower(context, masterKeys),
+    /** Call it periodically. Aborts the transactions of dead or frozen processes, and returns their count. */
     abortAbandoned: abandonedTransactions(client),
+    /** What `ensureIndexes` would create, as `collection` or `collection.index`. */
     missingIndexes: () => missingIndexes(db),
+    /** The server's clock, in epoch milliseconds. */
     serverTime: async () => (await db.command({ hello: 1 })).localTime.getTime(),
+    /** Throws `store.unavailable` when the store does not answer within `timeoutMs` (default 2000). */
     ping: async (timeoutMs = 2_000) => {
       await withinMs(db.command({ ping: 1 }), timeoutMs);
     },
@@ -271,3 +289,6 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
   });
   return { platform, records, context, contents, meter, contractOf };
 };
+
+/** What the store offers. Nobody outside this package sees the driver, and a `Scope` bounds every read and write. */
+export type PlatformStore = ReturnType<typeof openPlatformStore>['platform'];

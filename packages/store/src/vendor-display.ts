@@ -2,7 +2,7 @@ import { displayOfStaff } from '@perennial/domain/flow/display/of-vendor';
 import type { Display } from '@perennial/domain/flow/display/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { everyItem } from './every-item.ts';
-import type { PlatformStore } from './ports.ts';
+import type { PlatformStore } from './open.ts';
 import { withReferenceData } from './reference/unit.ts';
 
 export type DisplayOf = (tenant: string) => Promise<Display>;

@@ -2,7 +2,7 @@
 import { aContract } from '@perennial/domain/contract/testing/files';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
-import type { CreditRecord } from '@perennial/store/ports';
+import type { CreditRecord } from '@perennial/store/credit/port';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import type { Temporal } from '@perennial/temporal/connect';
 import { ticketWorkflowId } from '@perennial/temporal/ids';

@@ -17,7 +17,7 @@ import {
   temporalSettings,
   webhookSetting,
 } from '@perennial/service-kit/env';
-import type { SecretRepository } from '@perennial/store/ports';
+import type { SecretRepository } from '@perennial/store/secret/named';
 import { z } from 'zod';
 import { parseDatabaseHosts } from './connections/database-hosts.ts';
 import { parseSourceFolders } from './connections/source-folders.ts';

@@ -2,7 +2,7 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import { approvalFor } from '@perennial/store/approval/find';
 import type { ApprovalDraft, ApprovalOutcome, RequestOptions } from '@perennial/store/approval/port';
-import type { PlatformStore } from '@perennial/store/ports';
+import type { PlatformStore } from '@perennial/store/open';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 
 export type SignatureDeps = { store: Pick<PlatformStore, 'approvals'> };

@@ -6,7 +6,7 @@ import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { msg } from '@perennial/messages/message';
 import { readReason } from '@perennial/service-kit/reason';
 import { everyItem } from '@perennial/store/every-item';
-import type { PlatformStore } from '@perennial/store/ports';
+import type { PlatformStore } from '@perennial/store/open';
 import type { RecordRepository } from '@perennial/store/record/repository';
 import type { Context } from 'hono';
 import type { z } from 'zod';

@@ -6,7 +6,7 @@ import { contextMessages } from '@perennial/messages/ticket-context';
 import type { Locale } from '@perennial/messages/translate';
 import type { Issuer, Letterhead } from '@perennial/report-layout/page/model';
 import { everyItem } from '@perennial/store/every-item';
-import type { PlatformStore } from '@perennial/store/ports';
+import type { PlatformStore } from '@perennial/store/open';
 
 export type LetterheadStore = Pick<PlatformStore, 'identity' | 'registers' | 'contracts'>;
 

@@ -11,7 +11,7 @@ import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { creditRefusal } from '@perennial/store/credit/decide';
-import type { CreditRecord } from '@perennial/store/ports';
+import type { CreditRecord } from '@perennial/store/credit/port';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { creditConcession } from '../concession/actions/credit.ts';

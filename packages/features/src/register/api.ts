@@ -9,7 +9,7 @@ import { requireAction } from '@perennial/service-kit/may';
 import { needReason, readReason, reasonQuery } from '@perennial/service-kit/reason';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import type { RemovableRegister } from '@perennial/store/ports';
+import type { RemovableRegister } from '@perennial/store/register/port';
 
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';

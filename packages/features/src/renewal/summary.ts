@@ -11,7 +11,7 @@ import { dateAt } from '@perennial/domain/time/dates';
 import { amountText } from '@perennial/messages/format/money';
 import { msg } from '@perennial/messages/message';
 import type { Locale } from '@perennial/messages/translate';
-import type { ApprovalDraft } from '@perennial/store/ports';
+import type { ApprovalDraft } from '@perennial/store/approval/port';
 import type { Store } from '../store.ts';
 import { feeChangeText, renewalMessages, renewalWords } from './messages.ts';
 import type { Renewal } from './records.ts';

@@ -5,7 +5,7 @@ import { loadLetterhead } from '@perennial/feature-kit/report/letterhead';
 import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';
 import { route } from '@perennial/service-kit/route';
-import type { SealKey } from '@perennial/store/ports';
+import type { SealKey } from '@perennial/store/audit/seal-port';
 import { z } from 'zod';
 import { reviewedYear } from '../annual-review/queries/year.ts';
 import type { Routes } from '../api-deps.ts';

@@ -1,8 +1,8 @@
 /** `perennial storage`: where the attachments of all vendors are kept. */
 
 import { houseTenant } from '@perennial/domain/scope/rules';
+import type { AttachmentStorage } from '@perennial/store/attachment/storage';
 import type {
-  AttachmentStorage,
   BucketSettings,
   Cleaned,
   FileCount,

@@ -1,5 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { AgentRepository } from './port.ts';
+import type { AgentRepository } from './repository.ts';
 
 /** False without an agent, and until its first message. */
 export const runsOnWindows = async (

@@ -8,23 +8,27 @@ import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { masterKeyNeeded } from '../secret/key-ring.ts';
 import type { Wrapper } from '../secret/wrap.ts';
-import type { AgentRepository, SiteAgent } from './port.ts';
+import type { SiteAgent } from './port.ts';
 import { agentKey, agentOf } from './row.ts';
 
 const binding = ({ tenant, id }: Pick<SiteAgent, 'tenant' | 'id'>) =>
   ({ purpose: 'agent-key', tenant, id }) as const;
 
-export const agentRepository = (
-  { rows, transact, now }: StoreContext,
-  wrapper: Wrapper | undefined,
-): AgentRepository => {
+export const agentRepository = ({ rows, transact, now }: StoreContext, wrapper: Wrapper | undefined) => {
   const note = async (session: Session, scope: Scope, agent: SiteAgent, action: string, reason?: string) => {
     const { id, customer, rev } = agent;
     const noted = { type: 'site-agent', id, customer, action, at: now(), rev, reason, record: agent };
     await appendAudit(rows, session, [entryOf(scope, noted)]);
   };
   return {
-    register: (scope, { id, site, customer }) =>
+    /**
+     * With new keys: `privateKey` is the agent's and not kept, `vendorKey` is what it judges us by. One that was revoked may be
+     * registered again. @throws DomainError `register.conflict` while it is there
+     */
+    register: (
+      scope: Scope,
+      { id, site, customer }: Pick<SiteAgent, 'id' | 'site' | 'customer'>,
+    ): Promise<{ agent: SiteAgent; privateKey: string; vendorKey: string }> =>
       transact(async (session) => {
         const { tenant } = scope;
         const _id = agentKey(tenant, id);
@@ -42,7 +46,8 @@ export const agentRepository = (
         await note(session, scope, agent, 'site-agent.registered');
         return { agent, privateKey: theirs.privateKey, vendorKey: ours.publicKey };
       }),
-    revoke: (scope, id, reason) =>
+    /** Undefined where there is none. */
+    revoke: (scope: Scope, id: string, reason: string): Promise<SiteAgent | undefined> =>
       transact(async (session) => {
         const _id = agentKey(scope.tenant, id);
         const row = await rows.agents.findOne({ _id }, { session });
@@ -54,11 +59,15 @@ export const agentRepository = (
         await note(session, scope, agent, 'site-agent.revoked', reason);
         return agentOf({ ...row, agent });
       }),
-    async list({ tenant, customer }) {
+    async list({ tenant, customer }: Scope): Promise<SiteAgent[]> {
       const found = (await rows.agents.find({ tenant }).sort({ _id: 1 }).toArray()).map(agentOf);
       return found.filter((agent) => customer === undefined || agent.customer === customer);
     },
-    async find(tenant, id) {
+    /** Scope-free, for whoever judges its messages; `sign` does so with the vendor's key for it. */
+    async find(
+      tenant: string,
+      id: string,
+    ): Promise<{ agent: SiteAgent; sign: (text: string) => string } | undefined> {
       const row = await rows.agents.findOne({ _id: agentKey(tenant, id) });
       if (!row) return undefined;
       const sign = (text: string): string =>
@@ -68,8 +77,10 @@ export const agentRepository = (
         );
       return { agent: agentOf(row), sign };
     },
-    async seen({ tenant, id }, at, platform = '') {
+    async seen({ tenant, id }: SiteAgent, at: number, platform: string = ''): Promise<void> {
       await rows.agents.updateOne({ _id: agentKey(tenant, id) }, { $set: { seenAt: at, platform } });
     },
   };
 };
+
+export type AgentRepository = ReturnType<typeof agentRepository>;

@@ -1,20 +1,22 @@
 import { notFound } from '@perennial/domain/errors';
-import type { AgentTask } from '@perennial/domain/upgrade/agent/task';
+import type { AgentAnswer, AgentTask } from '@perennial/domain/upgrade/agent/task';
 import { msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
-import type { AgentTaskRepository } from './port.ts';
+import type { SiteAgent, TaskNews } from './port.ts';
 import { agentKey } from './row.ts';
 
 const aliveMs = 60_000;
 /** By the store's own clock, which forgets them. */
 const keptMs = 86_400_000;
 
-export const agentTaskRepository = ({
-  rows: { agents, agentTasks },
-  transact,
-  now,
-}: StoreContext): AgentTaskRepository => ({
-  async give(tenant, { agent, site, worker }, { id: _id, work, scratch }) {
+/** What workers want of sites, and how it went. Scope-free: the callers know the tenant. */
+export const agentTaskRepository = ({ rows: { agents, agentTasks }, transact, now }: StoreContext) => ({
+  /** @throws DomainError `notFound` where the site has no such agent in service. */
+  async give(
+    tenant: string,
+    { agent, site, worker }: { agent: string; site: string; worker?: string },
+    { id: _id, work, scratch }: AgentTask,
+  ): Promise<void> {
     const known = (await agents.findOne({ _id: agentKey(tenant, agent) }))?.agent;
     if (known?.site !== site || known.revokedAt !== undefined)
       throw notFound(msg('agent.notActive', { site, agent }));
@@ -32,18 +34,21 @@ export const agentTaskRepository = ({
       ...(worker !== undefined && { worker }),
     });
   },
-  async workerOf({ tenant, id: agent }, _id) {
+  /** The `worker` of an open task of this agent. */
+  async workerOf({ tenant, id: agent }: SiteAgent, _id: string): Promise<string | undefined> {
     const row = await agentTasks.findOne({ _id });
     return row?.tenant === tenant && row.agent === agent && row.state === 'open' ? row.worker : undefined;
   },
-  async look(tenant, _id) {
+  /** Whoever looks keeps the task alive: one that nobody waits for any more is not told to the agent. */
+  async look(tenant: string, _id: string): Promise<TaskNews> {
     const row = await agentTasks.findOne({ _id });
     if (row?.tenant !== tenant) throw new Error(`no task ${_id}`);
     const at = now();
     if (row.until - at < aliveMs / 2) await agentTasks.updateOne({ _id }, { $set: { until: at + aliveMs } });
     return { ...(row.answer ? { answer: row.answer } : {}), silentMs: at - row.heardAt };
   },
-  async take({ tenant, id: agent }, working) {
+  /** Tasks the agent has neither answered nor works on. */
+  async take({ tenant, id: agent }: SiteAgent, working: readonly string[]): Promise<AgentTask[]> {
     const open = await agentTasks.find({ tenant, agent, state: 'open' }).toArray();
     const at = now();
     const busy = open.filter((row) => working.includes(row._id));
@@ -53,7 +58,8 @@ export const agentTaskRepository = ({
     for (const { _id } of [...busy, ...fresh]) await agentTasks.updateOne({ _id }, { $set: { heardAt: at } });
     return fresh.map(({ task }): AgentTask => JSON.parse(task));
   },
-  async answer({ tenant, id: agent }, answers) {
+  /** Of tasks that are this agent's; the first answer stays. */
+  async answer({ tenant, id: agent }: SiteAgent, answers: readonly AgentAnswer[]): Promise<void> {
     for (const answer of answers)
       await transact(async (session) => {
         const _id = answer.id;

@@ -16,23 +16,3 @@ export type AlertEpisode = {
   receivedAt: number;
   endedAt?: number;
 };
-
-export interface AlertRepository {
-  /** A site's episodes that have one of the fingerprints or were received at `since` or later; latest start first. */
-  find(
-    tenant: string,
-    query: { site: string; fingerprints: readonly string[]; since: number },
-  ): Promise<AlertEpisode[]>;
-  /** A site's tickets, unless archived, that were opened for one of the fingerprints; newest first. */
-  tickets(
-    tenant: string,
-    site: string,
-    fingerprints: readonly string[],
-  ): Promise<{ no: string; fingerprint: string }[]>;
-  /** Adds episodes of one site, unless they exist. Earlier episodes of the same alerts end, also if their end was never reported. */
-  add(tenant: string, episodes: readonly AlertEpisode[]): Promise<void>;
-  end(tenant: string, episodes: readonly AlertEpisode[]): Promise<void>;
-  /** Clears `noteDue` for the episodes of a ticket. */
-  noted(tenant: string, no: string): Promise<void>;
-  count(tenant: string, no: string): Promise<{ total: number; firing: number }>;
-}

@@ -11,7 +11,7 @@ import { registerKey } from '../register/references.ts';
 import { readSettings } from '../vendor/read-settings.ts';
 import { vendorRepository } from '../vendor/repository.ts';
 import { withConfirmation } from './confirmable.ts';
-import type { ApprovalDraft, ApprovalRepository } from './port.ts';
+import type { ApprovalDraft } from './port.ts';
 import { signerCheck } from './signers.ts';
 
 const withPreset = async <Draft extends ApprovalDraft>(store: StoreContext, draft: Draft): Promise<Draft> => {
@@ -41,9 +41,10 @@ const partiesOf = async (
   return { requester: oneLine(names.join(' · ') || author.name), ...(customer && { customer }) };
 };
 
+/** Adapts a new approval to the vendor's preset, and names the parties in its summary. `request` does this itself. */
 export const completeDraft =
-  (store: StoreContext): ApprovalRepository['completeDraft'] =>
-  async (given) => {
+  (store: StoreContext) =>
+  async <Draft extends ApprovalDraft>(given: Draft): Promise<Draft> => {
     const draft = await withConfirmation(store, await withPreset(store, given));
     const { summary, policy } = draft;
     if (typeof summary !== 'object') return draft;

@@ -1,6 +1,6 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { ApprovalRepository } from './port.ts';
+import type { ApprovalRepository } from './repository.ts';
 
 export type Wanted = Pick<ApprovalRecord, 'tenant' | 'customer' | 'subject' | 'gate' | 'record' | 'policy'>;
 

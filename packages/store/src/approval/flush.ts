@@ -10,7 +10,7 @@ import { recordCommands } from '../flow/applied-commands.ts';
 import { requireContiguous, requireSameRecord, requireStored, withLaterRevision } from '../flow/conflicts.ts';
 import { wakeSubject } from '../job/write.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
-import type { ApprovalRepository } from './port.ts';
+import type { ApprovalFlush } from './port.ts';
 import { approvalKey, entriesOf, rowOf, streamOf } from './row.ts';
 
 /** What a security administrator has to look at as well. */
@@ -22,8 +22,8 @@ const watched: Partial<Record<ApprovalEventKind, SecurityKind>> = {
 
 /** Row, events and letters of one flush in one transaction. */
 export const flushApproval =
-  (store: StoreContext): ApprovalRepository['flush'] =>
-  ({ workflowId, runId, record: given, events, deliveries, contiguous }) =>
+  (store: StoreContext) =>
+  ({ workflowId, runId, record: given, events, deliveries, contiguous }: ApprovalFlush): Promise<void> =>
     store.transact(async (session) => {
       const { rows } = store;
       const old = await rows.approvals.findOne({ _id: approvalKey(given.tenant, given.no) }, { session });

@@ -1,13 +1,5 @@
 import type { AskedApproval } from '@perennial/domain/approval/pending';
-import type {
-  ApprovalEvent,
-  ApprovalPolicy,
-  ApprovalRecord,
-  ApprovalState,
-  Seat,
-} from '@perennial/domain/approval/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
-import type { Page } from '../core/page.ts';
+import type { ApprovalEvent, ApprovalPolicy, ApprovalRecord, Seat } from '@perennial/domain/approval/rules';
 import type { Session } from '../core/transaction.ts';
 import type { Delivery } from '../delivery/port.ts';
 
@@ -66,21 +58,3 @@ export type SignerCheck = (
   /** Seats that could all be filled instead, for requests that choose their roles. */
   alternative?: Seat[];
 };
-
-export interface ApprovalRepository {
-  /** Reads the signers of the vendor and one customer. The result checks any number of policies without a query. */
-  signerCheck(tenant: string, customer?: string): Promise<SignerCheck>;
-  /** Adapts a new approval to the vendor's preset, and names the parties in its summary. `request` does this itself. */
-  completeDraft<Draft extends ApprovalDraft>(draft: Draft): Promise<Draft>;
-  /** Row, event, request key and the start of the workflow in one transaction. Features call `requestSignature`. */
-  request(scope: Scope, draft: ApprovalDraft, options: RequestOptions): Promise<ApprovalOutcome>;
-  /** Scope-free: the record carries its tenant. Idempotent; an older one adds only events that are missing. */
-  flush(flush: ApprovalFlush): Promise<void>;
-  /** Undefined when absent or outside the scope. */
-  get(scope: Scope, no: string): Promise<ApprovalRecord | undefined>;
-  /** Oldest first. `open`: those that can still change, or those that cannot. */
-  list(
-    scope: Scope,
-    filter: { open?: boolean; state?: ApprovalState; subject?: string; limit: number; cursor?: string },
-  ): Promise<Page<ApprovalRecord>>;
-}

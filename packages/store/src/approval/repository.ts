@@ -1,23 +1,27 @@
 import { isApprovalVisible } from '@perennial/domain/access/fee';
 import { isWithinPeriod } from '@perennial/domain/access/period';
+import type { ApprovalRecord, ApprovalState } from '@perennial/domain/approval/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
 import { inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import { notOfMisfiled } from '../ticket/readers.ts';
 import { completeDraft } from './complete.ts';
 import { flushApproval } from './flush.ts';
-import type { ApprovalRepository } from './port.ts';
 import { requestApproval } from './request.ts';
 import { approvalKey } from './row.ts';
 import { signerCheck } from './signers.ts';
 
-export const approvalRepository = (store: StoreContext): ApprovalRepository => ({
+export const approvalRepository = (store: StoreContext) => ({
   request: requestApproval(store),
   signerCheck: signerCheck(store),
   completeDraft: completeDraft(store),
+  /** Scope-free: the record carries its tenant. Idempotent; an older one adds only events that are missing. */
   flush: flushApproval(store),
-  async get(scope, no) {
+  /** Undefined when absent or outside the scope. */
+  async get(scope: Scope, no: string): Promise<ApprovalRecord | undefined> {
     const { tenant, customer } = scope;
     const row = await store.rows.approvals.findOne({
       _id: approvalKey(tenant, no),
@@ -27,7 +31,17 @@ export const approvalRepository = (store: StoreContext): ApprovalRepository => (
       row && (customer === undefined || row.customer === customer) && isApprovalVisible(scope, row.record);
     return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
   },
-  async list(scope, { open, state, subject, limit, cursor }) {
+  /** Oldest first. `open`: those that can still change, or those that cannot. */
+  async list(
+    scope: Scope,
+    {
+      open,
+      state,
+      subject,
+      limit,
+      cursor,
+    }: { open?: boolean; state?: ApprovalState; subject?: string; limit: number; cursor?: string },
+  ): Promise<Page<ApprovalRecord>> {
     const own = reach(scope, 'approval.read');
     if (!own) return { items: [] };
     const after = textCursor(cursor);
@@ -51,3 +65,5 @@ export const approvalRepository = (store: StoreContext): ApprovalRepository => (
     return { ...page, items: page.items.filter((record) => isApprovalVisible(scope, record)) };
   },
 });
+
+export type ApprovalRepository = ReturnType<typeof approvalRepository>;

@@ -9,7 +9,7 @@ import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../num
 import { startJob, startJobs } from '../start/row.ts';
 import { requestKey } from '../ticket/open.ts';
 import { completeDraft } from './complete.ts';
-import type { ApprovalDraft, ApprovalOutcome, ApprovalRepository } from './port.ts';
+import type { ApprovalDraft, ApprovalOutcome, RequestOptions } from './port.ts';
 import { approvalKey, entriesOf, rowOf, subjectOf } from './row.ts';
 
 const recordOf = (
@@ -30,9 +30,14 @@ const requested = ({ openedAt, policy }: ApprovalRecord, { actor, requestId }: S
   requestId,
 });
 
+/** Row, event, request key and the start of the workflow in one transaction. Features call `requestSignature`. */
 export const requestApproval =
-  ({ numbers = numberGuard(), ...store }: Guarded<StoreContext>): ApprovalRepository['request'] =>
-  async (scope, given, { workflowIdOf, request, onCreated }) => {
+  ({ numbers = numberGuard(), ...store }: Guarded<StoreContext>) =>
+  async (
+    scope: Scope,
+    given: ApprovalDraft,
+    { workflowIdOf, request, onCreated }: RequestOptions,
+  ): Promise<ApprovalOutcome> => {
     const { rows, transact, now } = store;
     const draft = await completeDraft(store)(given);
     const series = attemptSeries(draft.tenant, draft.subject.id, draft.gate);

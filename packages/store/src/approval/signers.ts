@@ -4,11 +4,12 @@ import { smallTeamPolicy, withSubstitutes } from '@perennial/domain/approval/sma
 import type { StoreContext } from '../core/context.ts';
 import { roleHolders } from '../identity/holders.ts';
 import { readSettings } from '../vendor/read-settings.ts';
-import type { ApprovalRepository } from './port.ts';
+import type { SignerCheck } from './port.ts';
 
+/** Reads the signers of the vendor and one customer. The result checks any number of policies without a query. */
 export const signerCheck =
-  ({ rows, now }: Pick<StoreContext, 'rows' | 'now'>): ApprovalRepository['signerCheck'] =>
-  async (tenant, customer = '') => {
+  ({ rows, now }: Pick<StoreContext, 'rows' | 'now'>) =>
+  async (tenant: string, customer: string = ''): Promise<SignerCheck> => {
     const [{ smallTeam }, holders] = await Promise.all([
       readSettings(rows, tenant),
       roleHolders(rows, tenant, now(), customer),

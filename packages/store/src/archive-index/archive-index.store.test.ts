@@ -12,7 +12,7 @@ import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import * as fc from 'fast-check';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { TicketFilter } from '../ports.ts';
+import type { TicketFilter } from '../ticket/port.ts';
 
 const uri = freshDatabase();
 let store: Store;

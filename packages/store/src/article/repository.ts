@@ -25,39 +25,18 @@ type NewArticle = {
   request?: ArticleRows['articles']['request'];
 };
 
-export interface ArticleRepository {
-  /** Returns undefined for an article that the scope may not read. It includes its draft, which is not for customers. */
-  get(scope: Scope, no: string): Promise<Article | undefined>;
-  /** The articles lack their bodies. */
-  list(scope: Scope, query: ArticleQuery): Promise<Page<Article>>;
-  /** Repeating a request returns the first article. @throws DomainError `idempotency.conflict` */
-  create(scope: Scope, draft: NewArticle): Promise<Article>;
-  /** Stores the result of `change` in one transaction. `change` may run several times. */
-  update(
-    scope: Scope,
-    no: string,
-    change: (old: Article) => ArticleWrite & { deliveries?: Delivery[] },
-  ): Promise<Article | undefined>;
-  /** Newest first. */
-  revisions(scope: Scope, no: string): Promise<Revision<ArticleContent>[]>;
-  /** Counts once for each person and ticket. */
-  vote(scope: Scope, no: string, ticket: string | undefined): Promise<void>;
-  /** By article number. */
-  votes(scope: Scope, numbers: readonly string[]): Promise<Map<string, number>>;
-  /** Of every tenant: those that need a review, and whose owner was not reminded after `remindedBefore`. */
-  toRemindOf(remindedBefore: number): Promise<Article[]>;
-  /** Leaves `rev` as it is, so that a reminder does not interrupt an editor. */
-  reminded(article: Article, deliveries: Delivery[]): Promise<void>;
-}
-
-export const articleRepository = (context: StoreContext): ArticleRepository => {
+export const articleRepository = (context: StoreContext) => {
   const { rows, transact, now } = context;
   const nextNumber = numberAllocator(context, 'article');
   const one = (scope: Scope, no: string): object => ({ _id: `${scope.tenant}/${no}`, ...readable(scope) });
   return {
-    get: async (scope, no) => (await rows.articles.findOne(one(scope, no)))?.article,
-    list: (scope, query) => listArticles(context, scope, query),
-    async create(scope, { content, ticket, request }) {
+    /** Returns undefined for an article that the scope may not read. It includes its draft, which is not for customers. */
+    get: async (scope: Scope, no: string): Promise<Article | undefined> =>
+      (await rows.articles.findOne(one(scope, no)))?.article,
+    /** The articles lack their bodies. */
+    list: (scope: Scope, query: ArticleQuery): Promise<Page<Article>> => listArticles(context, scope, query),
+    /** Repeating a request returns the first article. @throws DomainError `idempotency.conflict` */
+    async create(scope: Scope, { content, ticket, request }: NewArticle): Promise<Article> {
       const { tenant, actor } = scope;
       const no = `K-${await nextNumber(tenant)}`;
       return transact(async (session) => {
@@ -82,7 +61,12 @@ export const articleRepository = (context: StoreContext): ArticleRepository => {
         return saved;
       });
     },
-    update: (scope, no, change) =>
+    /** Stores the result of `change` in one transaction. `change` may run several times. */
+    update: (
+      scope: Scope,
+      no: string,
+      change: (old: Article) => ArticleWrite & { deliveries?: Delivery[] },
+    ): Promise<Article | undefined> =>
       transact(async (session) => {
         const old = (await rows.articles.findOne(one(scope, no), { session }))?.article;
         if (!old) return undefined;
@@ -90,11 +74,13 @@ export const articleRepository = (context: StoreContext): ArticleRepository => {
         await queueDeliveries(rows, session, deliveries);
         return saveArticle(context, session, scope, old, write);
       }),
-    async revisions({ tenant }, no) {
+    /** Newest first. */
+    async revisions({ tenant }: Scope, no: string): Promise<Revision<ArticleContent>[]> {
       const found = await rows.revisions.find({ tenant, no }).sort({ 'revision.number': -1 }).toArray();
       return found.map(({ revision }) => revision);
     },
-    vote: (scope, no, ticket) =>
+    /** Counts once for each person and ticket. */
+    vote: (scope: Scope, no: string, ticket: string | undefined): Promise<void> =>
       transact(async (session) => {
         const { tenant, actor } = scope;
         const id = `${no}/${actor.id}/${ticket ?? ''}`;
@@ -115,14 +101,16 @@ export const articleRepository = (context: StoreContext): ArticleRepository => {
         };
         await appendAudit(rows, session, [entryOf(scope, event)]);
       }),
-    async votes({ tenant }, numbers) {
+    /** By article number. */
+    async votes({ tenant }: Scope, numbers: readonly string[]): Promise<Map<string, number>> {
       const counts = rows.articleVotes.aggregate<{ _id: string; count: number }>([
         { $match: { tenant, no: { $in: numbers } } },
         { $group: { _id: '$no', count: { $sum: 1 } } },
       ]);
       return new Map((await counts.toArray()).map(({ _id, count }) => [_id, count]));
     },
-    async toRemindOf(remindedBefore) {
+    /** Of every tenant: those that need a review, and whose owner was not reminded after `remindedBefore`. */
+    async toRemindOf(remindedBefore: number): Promise<Article[]> {
       const found = rows.articles.find({
         '$or': [
           { 'article.reviewOn': { $lte: todayAt(now()) } },
@@ -132,7 +120,8 @@ export const articleRepository = (context: StoreContext): ArticleRepository => {
       });
       return (await found.toArray()).map(({ article }) => article);
     },
-    reminded: ({ tenant, no, rev }, deliveries) =>
+    /** Leaves `rev` as it is, so that a reminder does not interrupt an editor. */
+    reminded: ({ tenant, no, rev }: Article, deliveries: Delivery[]): Promise<void> =>
       transact(async (session) => {
         const unchanged = { '_id': `${tenant}/${no}`, 'article.rev': rev };
         const { matchedCount } = await rows.articles.updateOne(

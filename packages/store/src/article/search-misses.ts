@@ -9,14 +9,8 @@ const typingMs = 30_000;
 
 export type SearchMiss = { query: string; count: number; byCustomers: number; lastAt: number };
 
-export interface SearchMissRepository {
-  record(scope: Scope, query: string): Promise<void>;
-  /** The most frequent first. */
-  list(scope: Scope, limit: number): Promise<SearchMiss[]>;
-}
-
-export const searchMissRepository = ({ rows, now }: StoreContext): SearchMissRepository => ({
-  async record({ tenant, customer, actor: { id: by } }, typed) {
+export const searchMissRepository = ({ rows, now }: StoreContext) => ({
+  async record({ tenant, customer, actor: { id: by } }: Scope, typed: string): Promise<void> {
     const query = oneLine(typed.normalize('NFKC').toLowerCase(), 200);
     const at = now();
     // The console searches while the user types, so a query replaces the one that it continues.
@@ -33,7 +27,8 @@ export const searchMissRepository = ({ rows, now }: StoreContext): SearchMissRep
     };
     await rows.searchMisses.replaceOne({ _id }, row, { upsert: true });
   },
-  list: ({ tenant }, limit) =>
+  /** The most frequent first. */
+  list: ({ tenant }: Scope, limit: number): Promise<SearchMiss[]> =>
     rows.searchMisses
       .aggregate<SearchMiss>([
         { $match: { tenant } },

@@ -9,7 +9,8 @@ import {
 } from '@aws-sdk/client-s3';
 import { DomainError } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
-import type { Bucket, BucketSettings } from './storage-port.ts';
+import type { Page } from '../core/page.ts';
+import type { BucketSettings } from './storage-port.ts';
 
 const timeoutMs = 120_000;
 
@@ -49,16 +50,17 @@ const fail = (cause: unknown): never => {
   );
 };
 
-export const openBucket = (settings: BucketSettings): Bucket => {
+/** Keys are relative to the prefix. @throws DomainError `store.unavailable` */
+export const openBucket = (settings: BucketSettings) => {
   const client = clientOf(settings);
   const root = settings.prefix === '' ? '' : `${settings.prefix}/`;
   const locate = (key: string) => ({ Bucket: settings.bucket, Key: root + key });
   const limit = () => ({ abortSignal: AbortSignal.timeout(timeoutMs) });
   return {
-    async put(key, bytes) {
+    async put(key: string, bytes: Uint8Array): Promise<void> {
       await client.send(new PutObjectCommand({ ...locate(key), Body: bytes }), limit()).catch(fail);
     },
-    async get(key) {
+    async get(key: string): Promise<Uint8Array | undefined> {
       try {
         const { Body } = await client.send(new GetObjectCommand(locate(key)), limit());
         return await Body?.transformToByteArray();
@@ -66,10 +68,13 @@ export const openBucket = (settings: BucketSettings): Bucket => {
         return error instanceof NoSuchKey ? undefined : fail(error);
       }
     },
-    async remove(key) {
+    async remove(key: string): Promise<void> {
       await client.send(new DeleteObjectCommand(locate(key)), limit()).catch(fail);
     },
-    async list(folder, cursor) {
+    async list(
+      folder: string,
+      cursor?: string,
+    ): Promise<Page<{ key: string; bytes: number; modifiedAt: number }>> {
       const request = { Bucket: settings.bucket, Prefix: `${root}${folder}/`, ContinuationToken: cursor };
       const page = await client.send(new ListObjectsV2Command(request), limit()).catch(fail);
       const items = (page.Contents ?? []).map(({ Key = '', Size = 0, LastModified }) => ({
@@ -81,3 +86,5 @@ export const openBucket = (settings: BucketSettings): Bucket => {
     },
   };
 };
+
+export type Bucket = ReturnType<typeof openBucket>;

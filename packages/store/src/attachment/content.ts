@@ -6,10 +6,12 @@ import { msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
 import type { Rows } from '../core/rows.ts';
-import type { DataKeyRing, SecretRepository } from '../secret/port.ts';
+import type { DataKeyRing } from '../secret/key-ring.ts';
+import type { SecretRepository } from '../secret/named.ts';
+import type { Bucket } from './bucket.ts';
 import { readChunks } from './chunks.ts';
 import { decryptObject, encryptObject } from './encryption.ts';
-import type { Bucket, StorageSettings } from './storage-port.ts';
+import type { StorageSettings } from './storage-port.ts';
 
 type Row = Rows['attachments'];
 

@@ -1,6 +1,7 @@
 /** An object is a version byte, the length and id of its data key, a salt, the AES-256-GCM ciphertext and its tag. */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
-import type { DataKey, DataKeyRing } from '../secret/port.ts';
+import type { DataKeyRing } from '../secret/key-ring.ts';
+import type { DataKey } from '../secret/port.ts';
 
 const version = 1;
 const saltBytes = 32;

@@ -1,7 +1,7 @@
 /** Whose file it is. The bytes are kept once, so knowing a hash must not be enough to come by what stands behind it. */
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { AttachmentOwner, Rows } from '../core/rows.ts';
-import type { Attachment } from '../ports.ts';
+import type { Attachment } from './port.ts';
 
 type Row = Rows['attachments'];
 

@@ -5,12 +5,12 @@ import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
 import type { AttachmentOwner, Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
-import type { Attachment, AttachmentRepository } from '../ports.ts';
 import { chunkBytes, writeChunks } from './chunks.ts';
 import { claimAttachments } from './claim.ts';
 import type { Contents } from './content.ts';
 import { isPrintedType, moveAttachment } from './move.ts';
 import { isOwner, metaFor, ownerOf, ownersOf } from './owners.ts';
+import type { Attachment } from './port.ts';
 
 /** After a failed upload, so that a burst of mail does not wait for one timeout after another. */
 const bucketPauseMs = 30_000;
@@ -62,9 +62,16 @@ const writeAudit = (
   ]);
 };
 
-export const putAttachment = (store: StoreContext, contents: Contents): AttachmentRepository['put'] => {
+/**
+ * Stored once per tenant and hash; who puts the bytes is an owner from then on, be it a customer or the vendor's staff.
+ * The same bytes twice from one owner answer the first; nobody is shown the name or instant of another owner.
+ */
+export const putAttachment = (store: StoreContext, contents: Contents) => {
   const upload = uploader(store, contents);
-  return async (scope, { bytes, type, name }) => {
+  return async (
+    scope: Scope,
+    { bytes, type, name }: { bytes: Uint8Array; type: string; name?: string },
+  ): Promise<Attachment> => {
     const { rows, transact, now } = store;
     const { tenant } = scope;
     const owner = ownerOf(scope);

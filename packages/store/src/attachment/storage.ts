@@ -8,7 +8,7 @@ import { entryOf } from '../audit/entry.ts';
 import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Rows } from '../core/rows.ts';
-import type { SecretRepository } from '../secret/port.ts';
+import type { SecretRepository } from '../secret/named.ts';
 import {
   type Connection,
   type Contents,
@@ -19,12 +19,14 @@ import {
 } from './content.ts';
 import { isDocumentText, moveAttachment, storageOf } from './move.ts';
 import type {
-  AttachmentStorage,
   BucketSettings,
   Cleaned,
   FileReport,
+  Operator,
   Progress,
+  StorageKind,
   StorageSettings,
+  StorageStatus,
 } from './storage-port.ts';
 
 type Row = Rows['attachments'];
@@ -107,11 +109,8 @@ const inEitherStyle = async (given: StorageSettings): Promise<Connection> => {
   throw new DomainError('store.unavailable', msg('attachment.bucketRefused', reasons));
 };
 
-export const attachmentStorage = (
-  context: StoreContext,
-  contents: Contents,
-  secrets: SecretRepository,
-): AttachmentStorage => {
+/** Where the attachments of all tenants are stored. For the operator; no route exposes it. */
+export const attachmentStorage = (context: StoreContext, contents: Contents, secrets: SecretRepository) => {
   const { rows, transact, now } = context;
   const save = (by: Omit<Scope, 'tenant'>, settings: StorageSettings, reason: string) =>
     secrets.put(
@@ -121,7 +120,7 @@ export const attachmentStorage = (
   const someObjects = (): Promise<Row[]> => rows.attachments.find(inBucket).limit(sampleSize).toArray();
   const isReadable = async (row: Row): Promise<boolean> => (await contents.read(row)) !== undefined;
   return {
-    async status() {
+    async status(): Promise<StorageStatus> {
       const settings = await contents.settings();
       const counts = { mongodb: { files: 0, bytes: 0 }, s3: { files: 0, bytes: 0 } };
       for await (const row of rows.attachments.find(
@@ -133,7 +132,8 @@ export const attachmentStorage = (
       }
       return { target: settings?.target ?? 'mongodb', location: settings && locationOf(settings), ...counts };
     },
-    async connect(by, given) {
+    /** Tests the settings, with the other addressing style if necessary, then saves them for all processes. Moves nothing. */
+    async connect(by: Operator, given: BucketSettings): Promise<void> {
       const old = await contents.settings();
       const { settings, bucket } = await inEitherStyle({
         ...given,
@@ -150,12 +150,13 @@ export const attachmentStorage = (
       }
       await save(by, settings, `Connected ${locationOf(settings)}`);
     },
-    async disconnect(by) {
+    async disconnect(by: Operator): Promise<void> {
       if ((await contents.settings())?.target === 's3' || (await someObjects()).length > 0)
         throw new DomainError('request.invalid', msg('attachment.bucketInUse'));
       await secrets.remove({ ...by, tenant: houseTenant }, storageSecret, 'Disconnected the bucket');
     },
-    async move(by, target, progress) {
+    /** Writes new attachments to `target`, and moves the existing ones. Repeat it after an interruption. */
+    async move(by: Operator, target: StorageKind, progress?: Progress): Promise<FileReport> {
       const connection = await contents.connection();
       if (target === 's3') await testAccess(connection);
       if (connection.settings.target !== target)
@@ -169,15 +170,18 @@ export const attachmentStorage = (
       };
       return forEachFile(allPages(rows), moveOne, progress);
     },
-    verify: (progress) => forEachFile(allPages(rows), isReadable, progress),
-    async sample() {
+    /** Reads every attachment and compares its hash. */
+    verify: (progress?: Progress): Promise<FileReport> => forEachFile(allPages(rows), isReadable, progress),
+    /** Lists the bucket and verifies a few objects. Changes nothing. Undefined if no bucket is in use. */
+    async sample(): Promise<(FileReport & { location: string }) | undefined> {
       const objects = await someObjects();
       if (objects.length === 0 && !(await contents.settings())) return undefined;
       const { settings, bucket } = await contents.connection();
       await bucket.list(settings.folder);
       return { ...(await forEachFile([objects], isReadable)), location: locationOf(settings) };
     },
-    async clean(by, { remove }) {
+    /** Counts the objects older than a day that no attachment uses, and deletes them if `remove` is set. A legal hold keeps them all. */
+    async clean(by: Operator, { remove }: { remove: boolean }): Promise<Cleaned> {
       const { settings, bucket } = await contents.connection();
       const count = { files: 0, bytes: 0 };
       const held: Cleaned['held'] = { files: 0, bytes: 0, tenants: [] };
@@ -219,3 +223,5 @@ export const attachmentStorage = (
     },
   };
 };
+
+export type AttachmentStorage = ReturnType<typeof attachmentStorage>;

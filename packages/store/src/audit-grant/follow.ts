@@ -3,8 +3,8 @@ import { auditScopes, isInForce } from '@perennial/domain/access/auditor';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
-import type { AuditGrantDraft, AuditGrantRepository } from './port.ts';
-import { auditGrantRepository } from './repository.ts';
+import type { AuditGrantDraft } from './port.ts';
+import { type AuditGrantRepository, auditGrantRepository } from './repository.ts';
 
 const grantsIn = (context: StoreContext, session: Session): AuditGrantRepository =>
   auditGrantRepository({ ...context, transact: (work) => work(session) });

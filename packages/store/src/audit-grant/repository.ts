@@ -7,7 +7,7 @@ import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
-import type { AuditGrantRepository } from './port.ts';
+import type { AuditGrantDraft } from './port.ts';
 import { rowOf } from './row.ts';
 
 const iso = (at: number): string => new Date(at).toISOString();
@@ -33,8 +33,9 @@ const entryOf = (
   cause: { requestId },
 });
 
-export const auditGrantRepository = ({ rows, transact, now }: StoreContext): AuditGrantRepository => ({
-  async create(scope, draft) {
+export const auditGrantRepository = ({ rows, transact, now }: StoreContext) => ({
+  /** With its audit event and a security event. */
+  async create(scope: Scope, draft: AuditGrantDraft): Promise<AuditGrant> {
     const at = now();
     const grant: AuditGrant = {
       id: randomUUID(),
@@ -64,18 +65,20 @@ export const auditGrantRepository = ({ rows, transact, now }: StoreContext): Aud
     });
     return grant;
   },
-  async get({ tenant }, id) {
+  async get({ tenant }: Scope, id: string): Promise<AuditGrant | undefined> {
     const row = await rows.auditGrants.findOne({ _id: `${tenant}/${id}` });
     return row?.tenant === tenant ? row.grant : undefined;
   },
-  async list({ tenant }, person) {
+  /** All of the tenant, or those of a person; by id. */
+  async list({ tenant }: Scope, person?: string): Promise<AuditGrant[]> {
     const found = await rows.auditGrants
       .find({ tenant, ...(person === undefined ? {} : { person }) })
       .sort({ _id: 1 })
       .toArray();
     return found.map(({ grant }) => grant);
   },
-  revoke: (scope, id, reason) =>
+  /** Undefined when absent; one that has ended stays as it is. */
+  revoke: (scope: Scope, id: string, reason: string): Promise<AuditGrant | undefined> =>
     transact(async (session) => {
       const _id = `${scope.tenant}/${id}`;
       const row = await rows.auditGrants.findOne({ _id }, { session });
@@ -90,7 +93,11 @@ export const auditGrantRepository = ({ rows, transact, now }: StoreContext): Aud
       ]);
       return grant;
     }),
-  async noteRead({ tenant, actor, requestId }, { route, grant }) {
+  /** Appends to the stream `access/{actor}` what is about to be read: the template of the route, no content. */
+  async noteRead(
+    { tenant, actor, requestId }: Scope,
+    { route, grant }: { route: string; grant: string },
+  ): Promise<void> {
     const at = now();
     const [method = '', path = ''] = route.split(' ');
     await transact((session) =>
@@ -112,3 +119,5 @@ export const auditGrantRepository = ({ rows, transact, now }: StoreContext): Aud
     );
   },
 });
+
+export type AuditGrantRepository = ReturnType<typeof auditGrantRepository>;

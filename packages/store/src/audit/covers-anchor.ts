@@ -1,5 +1,6 @@
 import { DomainError } from '@perennial/domain/errors';
-import type { SealKey, SealRepository } from './seal-port.ts';
+import type { SealKey } from './seal-port.ts';
+import type { SealRepository } from './seal-repository.ts';
 
 /** Whether the tenant's log holds everything that the anchor covers, or has acknowledged its loss. */
 export const coversAnchor = async (

@@ -1,17 +1,22 @@
 import { shownValues } from '@perennial/domain/audit/personal';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
-import type { AuditRepository } from '../ports.ts';
+import type { Page } from '../core/page.ts';
 import { staffOnlyTickets } from '../ticket/readers.ts';
 import { ofTenant } from './marker.ts';
 import { numberOf, placeOf } from './place.ts';
+import type { AuditFilter, SealedEvent } from './port.ts';
 
 const instant = (ms: number): string => new Date(ms).toISOString();
 
 /** Sealed events in log order. The cursor is the last returned leaf index. */
 export const listEvents =
-  ({ rows }: StoreContext): AuditRepository['list'] =>
-  async ({ tenant, customer }, { stream, actor, action, from, to, limit, cursor }) => {
+  ({ rows }: StoreContext) =>
+  async (
+    { tenant, customer }: Scope,
+    { stream, actor, action, from, to, limit, cursor }: AuditFilter,
+  ): Promise<Page<SealedEvent>> => {
     const after = numberCursor(cursor);
     const { $gte, $lt } = ofTenant(tenant);
     const at = {

@@ -4,7 +4,8 @@ import { type Checkpoint, parseCheckpoint } from '@perennial/domain/audit/checkp
 import { openNote } from '@perennial/domain/audit/note';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { SealKey, SealRepository } from '../ports.ts';
+import type { SealKey } from './seal-port.ts';
+import type { SealRepository } from './seal-repository.ts';
 import { type Trail, trail } from './testing/trail.ts';
 
 const master = randomBytes(32);

@@ -8,8 +8,8 @@ import { sized } from '@perennial/testkit/env';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { SealKey } from '../ports.ts';
 import { appendAudit } from './append.ts';
+import type { SealKey } from './seal-port.ts';
 import { type Trail, trail } from './testing/trail.ts';
 
 const master = randomBytes(32);

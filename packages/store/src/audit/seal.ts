@@ -14,7 +14,7 @@ import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 import { ofTenant } from './marker.ts';
 import { placeOf } from './place.ts';
-import type { SealKey, SealRepository } from './seal-port.ts';
+import type { SealKey } from './seal-port.ts';
 import type { LogRow } from './seal-row.ts';
 import { fillTiles, tileId } from './tiles.ts';
 
@@ -106,7 +106,7 @@ export const sealEvents = async (
   tenant: string,
   key: SealKey,
   { holder, leaseMs }: { holder: string; leaseMs: number },
-): ReturnType<SealRepository['seal']> =>
+): Promise<{ sealed: number; held: boolean; note?: string }> =>
   transact(async (session) => {
     const log = await rows.logs.findOne({ _id: tenant }, { session });
     if (log && log.holder !== holder && log.until > now()) return { sealed: 0, held: true };

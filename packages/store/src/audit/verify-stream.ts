@@ -3,7 +3,6 @@ import { tileWidth } from '@perennial/domain/audit/tiles';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Rows } from '../core/rows.ts';
-import type { AuditRepository } from '../ports.ts';
 import { genesis } from './append.ts';
 import { numberOf } from './place.ts';
 
@@ -33,8 +32,8 @@ const wasTruncated = async (
 
 /** Verifies one stream's hash chain and that it was not truncated. */
 export const verifyStream =
-  (context: StoreContext): AuditRepository['verify'] =>
-  async (tenant, stream) => {
+  (context: StoreContext) =>
+  async (tenant: string, stream: string): Promise<{ events: number; brokenAt?: number; why?: string }> => {
     const found = await context.rows.audit.find({ tenant, stream }).sort({ seq: 1, _id: 1 }).toArray();
     const events = found.length;
     for (const [i, row] of found.entries()) {

@@ -1,6 +1,6 @@
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
 import type { PhaseClock } from '@perennial/domain/flow/rules';
-import type { PlatformStore } from '../ports.ts';
+import type { PlatformStore } from '../open.ts';
 
 /** The calendars by which the phases of a run count. */
 export const phaseCalendars = (

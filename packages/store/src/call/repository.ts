@@ -6,17 +6,9 @@ import { hashOf } from '../core/hash.ts';
 
 const keepDays = 90;
 
-export interface CallRepository {
+export const callRepository = ({ rows, transact }: StoreContext) => ({
   /** Applies an event to its call, and returns the call. A repeat changes nothing. */
-  record(channel: ChannelRef, event: CallEvent, at: number): Promise<Call>;
-  get(scope: Scope, id: string): Promise<Call | undefined>;
-  /** Newest first. */
-  list(scope: Scope, filter: { since: number; limit: number }): Promise<Call[]>;
-  logged(call: Call, ticket: string): Promise<void>;
-}
-
-export const callRepository = ({ rows, transact }: StoreContext): CallRepository => ({
-  record: ({ tenant, id: source }, event, at) =>
+  record: ({ tenant, id: source }: ChannelRef, event: CallEvent, at: number): Promise<Call> =>
     transact(async (session) => {
       const { callId, direction, from, to } = event;
       const id = hashOf([source, callId]).slice(-24);
@@ -27,12 +19,14 @@ export const callRepository = ({ rows, transact }: StoreContext): CallRepository
       await rows.calls.replaceOne({ _id }, { tenant, call, expiresAt }, { session, upsert: true });
       return call;
     }),
-  get: async ({ tenant }, id) => (await rows.calls.findOne({ _id: `${tenant}/${id}` }))?.call,
-  async list({ tenant }, { since, limit }) {
+  get: async ({ tenant }: Scope, id: string): Promise<Call | undefined> =>
+    (await rows.calls.findOne({ _id: `${tenant}/${id}` }))?.call,
+  /** Newest first. */
+  async list({ tenant }: Scope, { since, limit }: { since: number; limit: number }): Promise<Call[]> {
     const found = rows.calls.find({ tenant, 'call.startedAt': { $gte: since } });
     return (await found.sort({ 'call.startedAt': -1 }).limit(limit).toArray()).map((row) => row.call);
   },
-  async logged({ tenant, id }, ticket) {
+  async logged({ tenant, id }: Call, ticket: string): Promise<void> {
     await rows.calls.updateOne({ _id: `${tenant}/${id}` }, { $set: { 'call.ticket': ticket } });
   },
 });

@@ -11,7 +11,7 @@ import type {
 } from '@perennial/domain/change-notice/rules';
 import { contractsAtSites } from '@perennial/domain/contract/sites';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { PlatformStore } from '../ports.ts';
+import type { PlatformStore } from '../open.ts';
 
 type Contracts = Pick<PlatformStore, 'contracts' | 'calendars'>;
 

@@ -1,19 +1,20 @@
-import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { systemActor } from '@perennial/domain/scope/rules';
+import type { ChangeNotice, NoticeDraft, NoticeSubject } from '@perennial/domain/change-notice/rules';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import { type Cause, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
 import { failRow } from '../core/queue.ts';
 import { atOwnSites } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import type { Session } from '../core/transaction.ts';
 import { isAddressed } from '../delivery/notify.ts';
+import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { setJobDue, syncJob } from '../job/write.ts';
 import { numberAllocator } from '../ticket/number.ts';
-import type { ChangeNoticeRepository } from './port.ts';
+import type { NoticeLetters } from './port.ts';
 import { nextOf, noticeKey, numberOf, rowOfNotice, subjectKey } from './row.ts';
 
 const readable = (scope: Scope, no: string): object => ({
@@ -23,7 +24,7 @@ const readable = (scope: Scope, no: string): object => ({
   ...atOwnSites(scope, 'notice.sites'),
 });
 
-export const changeNoticeRepository = (store: StoreContext): ChangeNoticeRepository => {
+export const changeNoticeRepository = (store: StoreContext) => {
   const { rows, transact, now } = store;
   const draw = numberAllocator(store, 'notice');
   const save = async (
@@ -42,7 +43,8 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
     await appendAudit(rows, session, [entryOf(cause, { ...noted, record: notice })]);
   };
   return {
-    async give(scope, draft) {
+    /** The same content again answers the notice that was given. The `change-notice` workflow sends it. */
+    async give(scope: Scope, draft: NoticeDraft): Promise<ChangeNotice> {
       const { tenant } = scope;
       const _id = noticeKey({ tenant, ...draft });
       const known = await rows.changeNotices.findOne({ _id });
@@ -56,15 +58,27 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         return notice;
       });
     },
-    async ofSubject({ tenant, customer }, subject) {
+    /** Every notice of a change, one for each customer and content. */
+    async ofSubject({ tenant, customer }: Scope, subject: NoticeSubject): Promise<ChangeNotice[]> {
       const found = await rows.changeNotices.find({ tenant, subject: subjectKey(subject) }).toArray();
       return found
         .map(({ notice }) => notice)
         .filter((notice) => customer === undefined || notice.customer === customer)
         .toSorted((a, b) => a.sentAt - b.sentAt);
     },
-    get: async (scope, no) => (await rows.changeNotices.findOne(readable(scope, no)))?.notice,
-    async list(scope, { silent, limit, cursor, ...filter }) {
+    /** Undefined when absent or outside the scope. */
+    get: async (scope: Scope, no: string): Promise<ChangeNotice | undefined> =>
+      (await rows.changeNotices.findOne(readable(scope, no)))?.notice,
+    /** By number, the newest first. `silent`: those nobody has acknowledged. */
+    async list(
+      scope: Scope,
+      {
+        silent,
+        limit,
+        cursor,
+        ...filter
+      }: { customer?: string; silent?: boolean; limit: number; cursor?: string },
+    ): Promise<Page<ChangeNotice>> {
       const { tenant } = scope;
       const customer = scope.customer ?? filter.customer;
       if (filter.customer !== undefined && filter.customer !== customer) return { items: [] };
@@ -85,7 +99,12 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         cursorKey: ({ number }) => number,
       });
     },
-    acknowledge: (scope, no, { at, note }) =>
+    /** Once; again answers what was said first. Undefined when absent or outside the scope. */
+    acknowledge: (
+      scope: Scope,
+      no: string,
+      { at, note }: { at: number; note?: string },
+    ): Promise<ChangeNotice | undefined> =>
       transact(async (session) => {
         const row = await rows.changeNotices.findOne(readable(scope, no), { session });
         if (!row) return undefined;
@@ -98,7 +117,8 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         await save(session, scope, notice, 'acknowledged', note);
         return notice;
       }),
-    callOff: (of, sites) =>
+    /** Cancels the change, or with `sites` what is left of it. Its recipients are notified, and need not acknowledge it. */
+    callOff: (of: ChangeNotice, sites?: string[]): Promise<void> =>
       transact(async (session) => {
         const row = await rows.changeNotices.findOne({ _id: noticeKey(of) }, { session });
         if (!row || row.notice.calledOff) return;
@@ -110,12 +130,14 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         };
         await save(session, cause, notice, 'withdrawn');
       }),
-    async due(tenant, no, at) {
+    /** The notice if a notification about it is due at `now`, whether or not it is leased. */
+    async due(tenant: string, no: string, at: number): Promise<ChangeNotice | undefined> {
       const row = await rows.changeNotices.findOne({ tenant, number: numberOf(no) });
       const dueAt = row ? nextOf(row.notice) : undefined;
       return dueAt !== undefined && dueAt <= at ? row?.notice : undefined;
     },
-    write: (of, what, letters) =>
+    /** The letters and what they mean for the notice in one transaction; nothing where that was done before. */
+    write: (of: ChangeNotice, what: NoticeLetters, letters: Delivery[]): Promise<void> =>
       transact(async (session) => {
         const row = await rows.changeNotices.findOne({ _id: noticeKey(of) }, { session });
         // Somebody has answered, or another process was first.
@@ -131,7 +153,7 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         const cause = { tenant: of.tenant, actor: systemActor, requestId: of.no };
         await save(session, cause, { ...row.notice, ...done, rev: of.rev + 1 }, what);
       }),
-    async failed(notice, error, retryAt) {
+    async failed(notice: ChangeNotice, error: string, retryAt: number): Promise<void> {
       await failRow(rows.changeNotices, noticeKey(notice), { error, retryAt, park: false });
       await setJobDue(rows, 'change-notice', { tenant: notice.tenant, id: notice.no }, retryAt);
     },

@@ -1,31 +1,35 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
 import { refusalOfStep, stepsFrom } from '@perennial/domain/change/machine';
-import { type ChangeRecord, changeRefusals } from '@perennial/domain/change/rules';
+import { type ChangeRecord, type ChangeStep, changeRefusals } from '@perennial/domain/change/rules';
 import { DomainError } from '@perennial/domain/errors';
-import { systemActor } from '@perennial/domain/scope/rules';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
+import type { Page } from '../core/page.ts';
 import { atOwnSites, inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
+import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { numberAllocator } from '../ticket/number.ts';
 import { requestKey } from '../ticket/open.ts';
 import { insertChange } from './insert.ts';
-import type { ChangeRepository } from './port.ts';
+import type { ChangeFilter, ChangeOpened, ChangeOpening } from './port.ts';
 import { changeKey, rowOf } from './row.ts';
 import { writeStep } from './write-step.ts';
 
-export const changeRepository = (store: StoreContext): ChangeRepository => {
+export const changeRepository = (store: StoreContext) => {
   const { rows, transact, now } = store;
   const draw = numberAllocator(store, 'change');
   const nextNumber = async (tenant: string): Promise<string> => `C-${await draw(tenant)}`;
   return {
+    /** For an entry that is written with something else, as an upgrade; gaps are allowed. */
     nextNumber,
-    async open(scope, { content, author, openedAt, request }) {
+    /** Record, event and request key in one transaction; its number is `C-1001` and up. */
+    async open(scope: Scope, { content, author, openedAt, request }: ChangeOpening): Promise<ChangeOpened> {
       const { tenant } = scope;
       const no = await nextNumber(tenant);
       const stamps = { openedAt, updatedAt: openedAt, rev: 1 };
@@ -47,7 +51,17 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
         return { kind: 'created', record };
       });
     },
-    step: (scope, no, step, { id, at, reason }) =>
+    /**
+     * Takes a step under an id of the caller's; the same id again changes nothing. A change that ends after it was carried out
+     * is what tickets of its sites show as their last change. Undefined when absent or outside the scope.
+     * @throws DomainError `change.refused` with the rule and the steps that are possible
+     */
+    step: (
+      scope: Scope,
+      no: string,
+      step: ChangeStep,
+      { id, at, reason }: { id: string; at: number; reason?: string | undefined },
+    ): Promise<ChangeRecord | undefined> =>
       transact(async (session) => {
         const row = await rows.changeRecords.findOne({ _id: changeKey(scope.tenant, no) }, { session });
         if (!row || (scope.customer !== undefined && row.customer !== scope.customer)) return undefined;
@@ -64,7 +78,8 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
           );
         return (await writeStep(rows, session, scope, row, { step, id, at, reason })).record;
       }),
-    async get(scope, no) {
+    /** Undefined when absent or outside the scope. */
+    async get(scope: Scope, no: string): Promise<ChangeRecord | undefined> {
       const { tenant, customer } = scope;
       const row = await rows.changeRecords.findOne({
         _id: changeKey(tenant, no),
@@ -73,7 +88,8 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
       const own = row && (customer === undefined || row.customer === customer);
       return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
     },
-    async toAssess(at, limit) {
+    /** Of every vendor: ended some time ago, and nobody has said yet what came of it. */
+    async toAssess(at: number, limit: number): Promise<ChangeRecord[]> {
       const found = await rows.changeRecords
         .find({ remindAt: { $lte: at } })
         .sort({ remindAt: 1, _id: 1 })
@@ -81,7 +97,8 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
         .toArray();
       return found.map(({ record }) => record);
     },
-    reminded: (of, letters) =>
+    /** The letters that ask, and that they do, in one transaction; nothing where the record has changed since. */
+    reminded: (of: ChangeRecord, letters: Delivery[]): Promise<void> =>
       transact(async (session) => {
         const { tenant, no, customer } = of;
         const row = await rows.changeRecords.findOne({ _id: changeKey(tenant, no) }, { session });
@@ -95,7 +112,11 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
         const noted = { type: 'change', id: no, customer, action: 'change.reminded', at, rev, record };
         await appendAudit(rows, session, [entryOf({ tenant, actor: systemActor, requestId: no }, noted)]);
       }),
-    async list(scope, { state, kind, customer, model, limit, cursor }) {
+    /** Newest first. */
+    async list(
+      scope: Scope,
+      { state, kind, customer, model, limit, cursor }: ChangeFilter,
+    ): Promise<Page<ChangeRecord>> {
       const own = reach(scope, 'change.read');
       if (!own || (customer !== undefined && (own.customer ?? customer) !== customer)) return { items: [] };
       const before = textCursor(cursor);
@@ -120,3 +141,5 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
     },
   };
 };
+
+export type ChangeRepository = ReturnType<typeof changeRepository>;

@@ -7,7 +7,7 @@ import type {
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { asText, fromField, msg, toField } from '@perennial/messages/message';
+import { asText, fromField, msg, type Text, toField } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { type Entry, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -17,7 +17,7 @@ import { noteReferenceChange } from '../reference/version.ts';
 import { changesOf } from '../register/changes-of.ts';
 import { masterKeyNeeded } from '../secret/key-ring.ts';
 import type { Binding, Wrapper } from '../secret/wrap.ts';
-import type { ChannelRef, ChannelRepository } from './port.ts';
+import type { ChannelDraft, ChannelRef } from './port.ts';
 import type { ChannelRow, Stored } from './row.ts';
 
 const rowId = ({ tenant, id }: ChannelRef): string => `${tenant}/${id}`;
@@ -41,10 +41,7 @@ const configOf = <K extends ChannelKind>({
   return { ...channel, health } as ChannelConfig<K>;
 };
 
-export const channelRepository = (
-  { rows, transact, now }: StoreContext,
-  wrapper: Wrapper | undefined,
-): ChannelRepository => {
+export const channelRepository = ({ rows, transact, now }: StoreContext, wrapper: Wrapper | undefined) => {
   const credentialsOf = ({ channel, wrapped }: ChannelRow): object =>
     JSON.parse(Buffer.from(masterKeyNeeded(wrapper).unwrap(bindingOf(channel), wrapped)).toString());
   const audited = (
@@ -66,7 +63,8 @@ export const channelRepository = (
       reason,
     });
   return {
-    put: (scope, { credentials, ...draft }, reason) =>
+    /** Creates or replaces it, with an audit event that holds no credential. */
+    put: (scope: Scope, { credentials, ...draft }: ChannelDraft, reason?: string): Promise<ChannelConfig> =>
       transact(async (session) => {
         const { tenant } = scope;
         const _id = rowId({ tenant, id: draft.id });
@@ -89,9 +87,9 @@ export const channelRepository = (
         await appendAudit(rows, session, [audited(scope, action, channel, old?.channel, channel, reason)]);
         return configOf(row);
       }),
-    list: async ({ tenant }) =>
+    list: async ({ tenant }: Scope): Promise<ChannelConfig[]> =>
       (await rows.channels.find({ tenant }).sort({ _id: 1 }).toArray()).map((row) => configOf(row)),
-    remove: (scope, id, reason) =>
+    remove: (scope: Scope, id: string, reason: string): Promise<ChannelConfig | undefined> =>
       transact(async (session) => {
         const row = await rows.channels.findOne({ _id: rowId({ tenant: scope.tenant, id }) }, { session });
         if (!row) return undefined;
@@ -102,7 +100,11 @@ export const channelRepository = (
         ]);
         return configOf(row);
       }),
-    async enabled<K extends ChannelKind>(kind: K | readonly K[], tenant?: string) {
+    /** The enabled channels of a kind; without a tenant, those of every vendor. */
+    async enabled<K extends ChannelKind>(
+      kind: K | readonly K[],
+      tenant?: string,
+    ): Promise<ChannelConfig<K>[]> {
       const filter = {
         ...(tenant !== undefined && { tenant }),
         'channel.kind': { $in: [kind].flat() },
@@ -112,12 +114,14 @@ export const channelRepository = (
         (await rows.channels.find(filter).sort({ _id: 1 }).toArray()).map((row) => configOf<K>(row));
       return tenant === undefined ? read() : cached(rows, tenant, `channels/${kind}`, read);
     },
-    async open<K extends ChannelKind>(ref: ChannelRef, kind?: K) {
+    /** With its credentials, enabled or not. Undefined if it does not exist, or is of another kind than the one given. */
+    async open<K extends ChannelKind>(ref: ChannelRef, kind?: K): Promise<OpenChannel<K> | undefined> {
       const row = await rows.channels.findOne({ _id: rowId(ref), tenant: ref.tenant });
       if (!row || (kind !== undefined && row.channel.kind !== kind)) return undefined;
       return { ...configOf<K>(row), credentials: credentialsOf(row) } as OpenChannel<K>;
     },
-    async report(ref, error) {
+    /** Records for the health display that the channel worked just now, or why it failed. */
+    async report(ref: ChannelRef, error?: Text | string): Promise<void> {
       const [_id, at] = [rowId(ref), now()];
       const text = asText(error ?? '');
       const { $set, $unset } = textUpdate('error', { ...text, message: oneLine(text.message, 500) });
@@ -129,13 +133,16 @@ export const channelRepository = (
         { $set: { failingSince: at } },
       );
     },
-    async lease(ref, holder, leaseMs) {
+    /** Takes or renews the right to listen on the channel, so that one process does at a time. */
+    async lease(ref: ChannelRef, holder: string, leaseMs: number): Promise<boolean> {
       const { matchedCount } = await rows.channels.updateOne(
         { _id: rowId(ref), $or: [{ holder }, { heldUntil: { $not: { $gt: now() } } }] },
         { $set: { holder, heldUntil: now() + leaseMs } },
       );
       return matchedCount > 0;
     },
-    cursor: async (ref) => (await rows.channels.findOne({ _id: rowId(ref) }))?.cursor,
+    /** The adapter's position in its source, as last given to `inbound.accept`. */
+    cursor: async (ref: ChannelRef): Promise<string | undefined> =>
+      (await rows.channels.findOne({ _id: rowId(ref) }))?.cursor,
   };
 };

@@ -7,24 +7,18 @@ import type { StoreContext } from '../core/context.ts';
 
 export type ChatRef = Pick<Turn, 'tenant' | 'customer' | 'chat'>;
 
-export interface ChatRepository {
-  /** The newest turns, oldest first. */
-  recent(ref: ChatRef): Promise<Turn[]>;
-  withKey(ref: ChatRef, key: string): Promise<Turn | undefined>;
-  /** Returns false, and stores nothing, if another turn has taken its `seq`. */
-  add(scope: Scope, turn: Turn): Promise<boolean>;
-  countSince(ref: ChatRef, per: 'chat' | 'customer', since: number): Promise<number>;
-}
-
-export const chatRepository = ({ rows, transact }: StoreContext): ChatRepository => {
+export const chatRepository = ({ rows, transact }: StoreContext) => {
   const ofChat = ({ tenant, customer, chat }: ChatRef) => ({ tenant, customer, 'turn.chat': chat });
   return {
-    recent: async (ref) =>
+    /** The newest turns, oldest first. */
+    recent: async (ref: ChatRef): Promise<Turn[]> =>
       (await rows.chatTurns.find(ofChat(ref)).sort({ 'turn.seq': -1 }).limit(chatLimits.turns).toArray())
         .map(({ turn }) => turn)
         .reverse(),
-    withKey: async (ref, key) => (await rows.chatTurns.findOne({ ...ofChat(ref), 'turn.key': key }))?.turn,
-    add: (scope, given) =>
+    withKey: async (ref: ChatRef, key: string): Promise<Turn | undefined> =>
+      (await rows.chatTurns.findOne({ ...ofChat(ref), 'turn.key': key }))?.turn,
+    /** Returns false, and stores nothing, if another turn has taken its `seq`. */
+    add: (scope: Scope, given: Turn): Promise<boolean> =>
       transact(async (session) => {
         // The driver would store an undefined field as null.
         const turn: Turn = JSON.parse(JSON.stringify(given));
@@ -46,7 +40,7 @@ export const chatRepository = ({ rows, transact }: StoreContext): ChatRepository
         await appendAudit(rows, session, [entryOf(scope, event)]);
         return true;
       }),
-    countSince: (ref, per, since) =>
+    countSince: (ref: ChatRef, per: 'chat' | 'customer', since: number): Promise<number> =>
       rows.chatTurns.countDocuments({
         ...(per === 'chat' ? ofChat(ref) : { tenant: ref.tenant, customer: ref.customer }),
         'turn.at': { $gt: since },

@@ -12,17 +12,7 @@ export type CheckSetWithApproval = CheckSet & { approval?: Pick<ApprovalRecord, 
 
 export const checkSetSubject = 'checkset';
 
-export interface CheckSetRepository {
-  /** Stores the text as the site's next version, unless the newest one has it already. */
-  propose(scope: Scope, site: Pick<Site, 'id' | 'customer'>, text: string): Promise<CheckSet>;
-  get(scope: Scope, no: string): Promise<CheckSetWithApproval | undefined>;
-  /** The newest first. */
-  versions(scope: Pick<Scope, 'tenant' | 'customer'>, site: string): Promise<CheckSetWithApproval[]>;
-  /** The newest version whose approval is in force. */
-  signed(tenant: string, site: string): Promise<(CheckSet & { content: CheckSetContent }) | undefined>;
-}
-
-export const checkSetRepository = ({ rows, transact, now }: StoreContext): CheckSetRepository => {
+export const checkSetRepository = ({ rows, transact, now }: StoreContext) => {
   /** Anybody on the staff can request an approval, so only one of the customer's owner for this hash counts. */
   const withApproval = async (set: CheckSet): Promise<CheckSetWithApproval> => {
     const found = await rows.approvals
@@ -40,7 +30,12 @@ export const checkSetRepository = ({ rows, transact, now }: StoreContext): Check
   const ofSite = (tenant: string, site: string) =>
     rows.checkSets.find({ tenant, 'set.site': site }).sort({ 'set.version': -1 });
   return {
-    propose: (scope, { id: site, customer }, text) =>
+    /** Stores the text as the site's next version, unless the newest one has it already. */
+    propose: (
+      scope: Scope,
+      { id: site, customer }: Pick<Site, 'id' | 'customer'>,
+      text: string,
+    ): Promise<CheckSet> =>
       transact(async (session) => {
         const { tenant } = scope;
         const newest = (
@@ -64,15 +59,23 @@ export const checkSetRepository = ({ rows, transact, now }: StoreContext): Check
         await appendAudit(rows, session, [entryOf(scope, noted)]);
         return set;
       }),
-    async get({ tenant, customer }, no) {
+    async get({ tenant, customer }: Scope, no: string): Promise<CheckSetWithApproval | undefined> {
       const set = (await rows.checkSets.findOne({ _id: `${tenant}/${no}` }))?.set;
       return set && (customer ?? set.customer) === set.customer ? withApproval(set) : undefined;
     },
-    async versions({ tenant, customer }, site) {
+    /** The newest first. */
+    async versions(
+      { tenant, customer }: Pick<Scope, 'tenant' | 'customer'>,
+      site: string,
+    ): Promise<CheckSetWithApproval[]> {
       const sets = (await ofSite(tenant, site).limit(50).toArray()).map(({ set }) => set);
       return Promise.all(sets.filter((set) => (customer ?? set.customer) === set.customer).map(withApproval));
     },
-    async signed(tenant, site) {
+    /** The newest version whose approval is in force. */
+    async signed(
+      tenant: string,
+      site: string,
+    ): Promise<(CheckSet & { content: CheckSetContent }) | undefined> {
       const { customer } = (await rows.registers.findOne({ tenant, register: 'sites', id: site })) ?? {};
       for (const { set } of await ofSite(tenant, site).toArray()) {
         const state = set.customer === customer ? (await withApproval(set)).approval?.state : undefined;

@@ -9,22 +9,6 @@ import { scheduleJob } from '../job/write.ts';
 
 type RunRef = Pick<CollectorRun, 'tenant' | 'id'>;
 
-/** Callers check access to the ticket or the site. */
-export interface CollectorRunRepository {
-  /** Queues the run that follows `previous`, and returns its id. Concurrent callers get the same one. */
-  start(scope: Scope, site: Site, previous: CollectorRun | undefined, tickets: string[]): Promise<string>;
-  attach(run: RunRef, ticket: string): Promise<void>;
-  get(run: RunRef): Promise<CollectorRun | undefined>;
-  latest(tenant: string, site: string): Promise<CollectorRun | undefined>;
-  /** The ten newest, newest first. */
-  ofTicket(tenant: string, no: string): Promise<CollectorRun[]>;
-  /** Keeps the first result of each collector. */
-  addResult(run: CollectorRun, result: CollectorResult): Promise<void>;
-  end(run: RunRef): Promise<void>;
-  /** The results with their raw output, until it expires. */
-  outputs(run: RunRef): Promise<CollectorResult[]>;
-}
-
 const keyOf = ({ tenant, id }: RunRef): { _id: string } => ({ _id: `${tenant}/${id}` });
 
 const withoutOutput = ({ id, kind, gap, anomalies }: CollectorResult): CollectorResult => ({
@@ -34,8 +18,15 @@ const withoutOutput = ({ id, kind, gap, anomalies }: CollectorResult): Collector
   anomalies: anomalies.map(({ detail: _, ...anomaly }) => anomaly),
 });
 
-export const collectorRunRepository = ({ rows, transact, now }: StoreContext): CollectorRunRepository => ({
-  start: (scope, { id: site, customer }, previous, tickets) =>
+/** Callers check access to the ticket or the site. */
+export const collectorRunRepository = ({ rows, transact, now }: StoreContext) => ({
+  /** Queues the run that follows `previous`, and returns its id. Concurrent callers get the same one. */
+  start: (
+    scope: Scope,
+    { id: site, customer }: Site,
+    previous: CollectorRun | undefined,
+    tickets: string[],
+  ): Promise<string> =>
     transact(async (session) => {
       const number = (previous?.number ?? 0) + 1;
       const ref = { tenant: scope.tenant, id: `${site}.${number}` };
@@ -58,15 +49,18 @@ export const collectorRunRepository = ({ rows, transact, now }: StoreContext): C
       await appendAudit(rows, session, [entryOf(scope, event)]);
       return ref.id;
     }),
-  async attach(run, ticket) {
+  async attach(run: RunRef, ticket: string): Promise<void> {
     await rows.collectorRuns.updateOne(keyOf(run), { $addToSet: { tickets: ticket } });
   },
-  get: async (run) => (await rows.collectorRuns.findOne(keyOf(run))) ?? undefined,
-  latest: async (tenant, site) =>
+  get: async (run: RunRef): Promise<CollectorRun | undefined> =>
+    (await rows.collectorRuns.findOne(keyOf(run))) ?? undefined,
+  latest: async (tenant: string, site: string): Promise<CollectorRun | undefined> =>
     (await rows.collectorRuns.findOne({ tenant, site }, { sort: { number: -1 } })) ?? undefined,
-  ofTicket: (tenant, no) =>
+  /** The ten newest, newest first. */
+  ofTicket: (tenant: string, no: string): Promise<CollectorRun[]> =>
     rows.collectorRuns.find({ tenant, tickets: no }).sort({ at: -1, number: -1 }).limit(10).toArray(),
-  addResult: (run, result) =>
+  /** Keeps the first result of each collector. */
+  addResult: (run: CollectorRun, result: CollectorResult): Promise<void> =>
     transact(async (session) => {
       const { tenant, customer, id } = run;
       const options = { session, ignoreUndefined: true };
@@ -83,9 +77,10 @@ export const collectorRunRepository = ({ rows, transact, now }: StoreContext): C
         options,
       );
     }),
-  async end(run) {
+  async end(run: RunRef): Promise<void> {
     await rows.collectorRuns.updateOne(keyOf(run), { $min: { endedAt: now() } });
   },
-  outputs: async ({ tenant, id }) =>
+  /** The results with their raw output, until it expires. */
+  outputs: async ({ tenant, id }: RunRef): Promise<CollectorResult[]> =>
     (await rows.collectorOutputs.find({ tenant, run: id }).toArray()).map(({ result }) => result),
 });

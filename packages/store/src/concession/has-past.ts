@@ -1,9 +1,10 @@
+import type { Contract } from '@perennial/domain/contract/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { contractKey } from '../contract/write.ts';
 import type { StoreContext } from '../core/context.ts';
 import { notOpeningUse } from '../entitlement/holding-row.ts';
 import { isHeldRow } from '../register/held.ts';
 import { registerKey } from '../register/references.ts';
-import type { ConcessionRepository } from './port.ts';
 
 const idOnly = { projection: { _id: 1 } };
 
@@ -30,9 +31,10 @@ const importedWhileHeld = async (
   ).flat();
 };
 
+/** Whether anything has been reported, delivered, measured or submitted for signature under the contract. */
 export const hasPast =
-  ({ rows }: StoreContext): ConcessionRepository['hasPast'] =>
-  async ({ tenant }, { id, customer, availability }) => {
+  ({ rows }: StoreContext) =>
+  async ({ tenant }: Scope, { id, customer, availability }: Contract): Promise<boolean> => {
     const first = await rows.contracts.findOne({ _id: contractKey(tenant, id, 1) });
     const own = { tenant, 'record.contract.id': id };
     const imported = await importedWhileHeld(rows, own, customer);

@@ -1,6 +1,11 @@
 import { policies } from '@perennial/domain/approval/policies';
 import { concerns } from '@perennial/domain/concession/in-period';
-import { type Concession, concessionSubject } from '@perennial/domain/concession/schema';
+import {
+  type Concession,
+  type ConcessionState,
+  concessionSubject,
+} from '@perennial/domain/concession/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { ApprovalDraft, RequestOptions } from '../approval/port.ts';
 import { approvalKey } from '../approval/row.ts';
 import { appendAudit } from '../audit/append.ts';
@@ -8,11 +13,16 @@ import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { hasPast } from './has-past.ts';
 import { prepare } from './kinds.ts';
-import type { ConcessionRepository } from './port.ts';
+import type { ConcessionDraft } from './port.ts';
 import { concessionEntry } from './settle.ts';
 
-export const concessionRepository = (store: StoreContext): ConcessionRepository => ({
-  async draftRequest(scope, draft, author) {
+export const concessionRepository = (store: StoreContext) => ({
+  /** Returns the approval to request, and the write that stores the concession in that request's transaction. */
+  async draftRequest(
+    scope: Scope,
+    draft: ConcessionDraft,
+    author: Concession['requestedBy'],
+  ): Promise<{ approval: ApprovalDraft; onCreated: RequestOptions['onCreated'] }> {
     const { customer, contract, about, statement, summary, cost, affects, title, reason, ...what } = draft;
     const { rows, now } = store;
     const { tenant, actor } = scope;
@@ -52,7 +62,8 @@ export const concessionRepository = (store: StoreContext): ConcessionRepository 
     return { approval, onCreated };
   },
 
-  async isStale(scope, approval) {
+  /** Whether the approval belongs to a concession whose subject has changed since the request. */
+  async isStale(scope: Scope, approval: string): Promise<boolean> {
     const row = await store.rows.concessions.findOne({ _id: approvalKey(scope.tenant, approval) });
     if (row?.record.state !== 'pending') return row?.record.state === 'stale';
     return store.transact(async (session) => !(await prepare({ store, session, scope }, row.what)));
@@ -60,7 +71,11 @@ export const concessionRepository = (store: StoreContext): ConcessionRepository 
 
   hasPast: hasPast(store),
 
-  async list({ tenant, customer, period }, { contract, state }) {
+  /** Oldest first. */
+  async list(
+    { tenant, customer, period }: Scope,
+    { contract, state }: { contract: string; state?: ConcessionState },
+  ): Promise<Concession[]> {
     const found = await store.rows.concessions
       .find({
         tenant,

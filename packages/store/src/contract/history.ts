@@ -6,13 +6,11 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
 import { effectiveAt, newestAt, withTermOf } from './effective.ts';
-import type { ContractRepository } from './port.ts';
+import type { Proposed } from './port.ts';
+import type { ContractRepository } from './repository.ts';
 
 /** A version, and the instant from which it is in force. It ends where the next one starts. */
 export type VersionInForce = { since: number; contract: Contract };
-
-/** A version that is not stored yet. One that `carries` an earlier one repeats it with another amendment's changes. */
-export type Proposed = { contract: Contract; draft: ContractDraft; effectiveFrom: number; carries?: number };
 
 type StoredVersion = { version: number; effectiveFrom: number; contract: Contract | undefined };
 

@@ -2,7 +2,7 @@
 import { peopleHours } from '@perennial/domain/contract/people-hours';
 import type { KnownHours } from '@perennial/domain/flow/phase-plan/of-plan';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { PlatformStore } from '../ports.ts';
+import type { PlatformStore } from '../open.ts';
 
 type Sources = Pick<PlatformStore, 'contracts' | 'calendars'>;
 

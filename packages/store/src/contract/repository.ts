@@ -1,18 +1,18 @@
 import { overlapsPeriod } from '@perennial/domain/access/period';
 import { readsAnySite } from '@perennial/domain/access/site-contact';
-import type { Contract } from '@perennial/domain/contract/schema';
+import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
 import { contractsAtSites } from '@perennial/domain/contract/sites';
-import { serviceKeys } from '@perennial/domain/entitlement/rules';
+import { type ServiceKey, serviceKeys } from '@perennial/domain/entitlement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt, includes } from '@perennial/domain/time/dates';
 import type { StoreContext } from '../core/context.ts';
 import { cachedById } from '../core/lru-cache.ts';
 import { reach } from '../core/reach.ts';
 import type { Rows } from '../core/rows.ts';
-import type { ContractRepository } from '../ports.ts';
 import { cached } from '../reference/cache.ts';
 import { effectiveAt, endOf, newestAt, startOf, withTermOf } from './effective.ts';
-import { siteCoverOf } from './site-cover.ts';
+import type { ContractHow, ContractVersion } from './port.ts';
+import { type SiteCover, siteCoverOf } from './site-cover.ts';
 import { contractKey, newestContract, sameContract, writeContract } from './write.ts';
 
 type ContractRow = Rows['contracts'];
@@ -34,7 +34,7 @@ const isReadable = (scope: Scope, contract: Contract): boolean =>
 const visible = (scope: Scope, row: ContractRow | null | undefined): ContractRow | undefined =>
   row && isReadable(scope, row.contract) ? row : undefined;
 
-export const contractRepository = ({ rows, transact, now }: StoreContext): ContractRepository => {
+export const contractRepository = ({ rows, transact, now }: StoreContext) => {
   /** Default: the newest version. */
   const find = (tenant: string, id: string, version: number | undefined): Promise<ContractRow | null> =>
     version === undefined
@@ -61,7 +61,13 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
     const contract = contracts.get(effective._id);
     return contract && withTermOf(contracts.get(latest._id), contract);
   };
-  const allInForce: ContractRepository['allInForce'] = async (scope, customer, at, sites) => {
+  /** All of a customer's overlapping contracts, or those of some sites, starting with the one that `inForce` returns. */
+  const allInForce = async (
+    scope: Scope,
+    customer: string,
+    at: number,
+    sites?: readonly string[],
+  ): Promise<Contract[]> => {
     if (!isOwn(scope, { customer })) return [];
     const heads = await headsOf({ tenant: scope.tenant, customer });
     const byContract = Map.groupBy(heads, ({ id }) => id);
@@ -75,7 +81,15 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
     return contractsAtSites(running, sites);
   };
   return {
-    put: (scope, given, { draft = given, effectiveFrom = startOf(given), reason }) =>
+    /**
+     * A new version when anything differs from the last one, in force from the contract's first day unless told otherwise.
+     * @throws DomainError `request.invalid` at `/reason` where it is not the first one and no reason is given.
+     */
+    put: (
+      scope: Scope,
+      given: Omit<Contract, 'version'>,
+      { draft = given, effectiveFrom = startOf(given), reason }: ContractHow,
+    ): Promise<Contract> =>
       transact(async (session) => {
         const old = await newestContract(rows, session, scope.tenant, given.id);
         if (old && sameContract(old, { contract: given, draft })) return old.contract;
@@ -83,7 +97,8 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
         const next = { contract, draft, effectiveFrom, reason };
         return (await writeContract(rows, session, scope, next, old, now())).contract;
       }),
-    async get(scope, id, version) {
+    /** Without a version the newest, in force or not yet. */
+    async get(scope: Scope, id: string, version?: number): Promise<Contract | undefined> {
       const contract = await cached(
         rows,
         scope.tenant,
@@ -92,7 +107,8 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
       );
       return contract && isReadable(scope, contract) ? contract : undefined;
     },
-    async list(scope) {
+    /** The newest version of each. */
+    async list(scope: Scope): Promise<Contract[]> {
       const own = reach(scope, 'contract.read');
       if (!own) return [];
       // Without the hint, the planner may scan all contracts in `_id` order to avoid a sort.
@@ -102,7 +118,8 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
         .toArray();
       return found.map((r) => r.contract).filter((contract) => isReadable(scope, contract));
     },
-    async versions(scope, id) {
+    /** Ascending; empty where there is no such contract. */
+    async versions(scope: Scope, id: string): Promise<ContractVersion[]> {
       if (scope.period && !(await read(scope, id, undefined))) return [];
       const found = await rows.contracts
         .find({ tenant: scope.tenant, id })
@@ -123,13 +140,23 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
           ...(fileHash && { fileHash }),
         }));
     },
-    async draft(scope, id, version) {
+    /** What was applied as this version, its calendars not pinned. */
+    async draft(scope: Scope, id: string, version: number): Promise<ContractDraft | undefined> {
       return (await read(scope, id, version))?.draft;
     },
     allInForce,
-    inForce: async (scope, customer, at, site) =>
+    /** The version in force for a customer, or one of its sites, at an instant, on a date (of the contract's zone) the contract covers. */
+    inForce: async (
+      scope: Scope,
+      customer: string,
+      at: number,
+      site?: string,
+    ): Promise<Contract | undefined> =>
       (await allInForce(scope, customer, at, site === undefined ? [] : [site]))[0],
-    async siteCover({ tenant }, { id, customer }) {
+    async siteCover(
+      { tenant }: Scope,
+      { id, customer }: Pick<Contract, 'id' | 'customer'>,
+    ): Promise<SiteCover> {
       const heads = await headsOf({ tenant, customer });
       const contracts = await kept(heads.map(({ _id }) => _id));
       const versions = heads.flatMap((head) => {
@@ -138,7 +165,8 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
       });
       return siteCoverOf(versions.some(({ contract }) => contract.sites) ? versions : [], id);
     },
-    async includedServices(tenant) {
+    /** The services that the newest version of any contract includes. */
+    async includedServices(tenant: string): Promise<ServiceKey[]> {
       const found = await rows.contracts
         .aggregate<{ _id: Contract['services'] | null }>([
           { $match: { tenant } },
@@ -153,7 +181,8 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
         .toArray();
       return serviceKeys.filter((key) => found.some(({ _id: services }) => services?.[key].included));
     },
-    withReminders: () =>
+    /** Of all tenants: the contracts of which some version has a clause with a reminder. */
+    withReminders: (): Promise<{ tenant: string; id: string }[]> =>
       rows.contracts
         .aggregate<{ tenant: string; id: string }>([
           { $match: { 'contract.otherClauses.reminder': { $exists: true } } },
@@ -161,9 +190,12 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
           { $replaceWith: '$_id' },
         ])
         .toArray(),
-    async versionAt(scope, id, at) {
+    /** The version of one contract that has taken effect last at an instant, whatever its dates. */
+    async versionAt(scope: Scope, id: string, at: number): Promise<Contract | undefined> {
       const contract = await contractAt(await headsOf({ tenant: scope.tenant, id }), at);
       return contract && isReadable(scope, contract) ? contract : undefined;
     },
   };
 };
+
+export type ContractRepository = ReturnType<typeof contractRepository>;

@@ -6,7 +6,7 @@ import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { withClient } from '../core/bulk-client.ts';
 import { aVendor, shanghai, type Ticket, type Vendor } from '../entitlement/testing/tickets.ts';
-import type { CreditRecord } from '../ports.ts';
+import type { CreditRecord } from './port.ts';
 
 const uri = freshDatabase();
 let store: Store;

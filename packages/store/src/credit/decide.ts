@@ -8,7 +8,7 @@ import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { type By, creditEntry } from './audit-entry.ts';
-import type { CreditRecord, CreditRepository } from './port.ts';
+import type { CreditRecord } from './port.ts';
 import { recompute } from './recompute.ts';
 import { creditKey, recordOf } from './row.ts';
 import type { CreditRow } from './stored.ts';
@@ -73,9 +73,19 @@ export const writeDecision = async (
   return recordOf(written.find(({ row }) => row._id === old._id)?.row ?? old);
 };
 
+/**
+ * Carries out a command; credits that are still proposed share anew what it leaves of the caps. The same
+ * `request` again is answered with the credit as it is now. Undefined when absent or outside the scope.
+ * @throws DomainError `credit.illegalTransition` with the commands it takes now, `idempotency.conflict`.
+ */
 export const decideCredit =
-  (store: StoreContext, contractOf: KnownContracts): CreditRepository['decide'] =>
-  (scope, id, command, request) =>
+  (store: StoreContext, contractOf: KnownContracts) =>
+  (
+    scope: Scope,
+    id: string,
+    command: CreditCommand,
+    request?: { key: string; bodyHash: string },
+  ): Promise<CreditRecord | undefined> =>
     store.transact(async (session) => {
       const { tenant, customer } = scope;
       const old = await store.rows.credits.findOne({ _id: creditKey(tenant, id) }, { session });

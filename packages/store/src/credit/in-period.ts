@@ -3,7 +3,8 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { bookingSpan } from '../contract/effective.ts';
 import { everyItem } from '../every-item.ts';
-import type { CreditRecord, CreditRepository } from './port.ts';
+import type { CreditRecord } from './port.ts';
+import type { CreditRepository } from './repository.ts';
 
 /** The credits that a report of the period shows, newest first. */
 export const creditsIn = async (

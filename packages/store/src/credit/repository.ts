@@ -1,15 +1,17 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
 import { periodRange } from '@perennial/domain/attainment/period';
+import type { CreditState } from '@perennial/domain/credit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { mongo } from 'mongoose';
 import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
 import { positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
-import type { CreditRepository } from '../ports.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { staffOnlyTickets } from '../ticket/readers.ts';
 import { decideCredit } from './decide.ts';
+import type { CreditRecord } from './port.ts';
 import { creditKey, recordOf } from './row.ts';
 import type { CreditRow } from './stored.ts';
 
@@ -43,8 +45,18 @@ const withoutRefiled = async (
     ? {}
     : { $nor: [{ state: 'void', ticket: { $in: [...(await staffOnlyTickets(rows, tenant))] } }] };
 
-export const creditRepository = (store: StoreContext, contractOf: KnownContracts): CreditRepository => ({
-  async list(scope, { contract, period, state, limit, cursor }) {
+export const creditRepository = (store: StoreContext, contractOf: KnownContracts) => ({
+  /** By due instant, latest first. `period` is `2026`, `2026-Q1` or `2026-03`. */
+  async list(
+    scope: Scope,
+    {
+      contract,
+      period,
+      state,
+      limit,
+      cursor,
+    }: { contract?: string; period?: string; state?: CreditState[]; limit: number; cursor?: string },
+  ): Promise<Page<CreditRecord>> {
     const own = reach(scope, 'credit.read');
     if (!own) return { items: [] };
     const before = textCursor(cursor);
@@ -64,7 +76,7 @@ export const creditRepository = (store: StoreContext, contractOf: KnownContracts
       cursorKey: (row) => row.position,
     });
   },
-  async get(scope, id) {
+  async get(scope: Scope, id: string): Promise<CreditRecord | undefined> {
     const { tenant, customer } = scope;
     const row = await store.rows.credits.findOne({
       _id: creditKey(tenant, id),
@@ -75,3 +87,5 @@ export const creditRepository = (store: StoreContext, contractOf: KnownContracts
   },
   decide: decideCredit(store, contractOf),
 });
+
+export type CreditRepository = ReturnType<typeof creditRepository>;

@@ -9,7 +9,7 @@ import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { encodeCursor } from '../core/cursor.ts';
 import { everyItem } from '../every-item.ts';
-import type { PlatformStore } from '../ports.ts';
+import type { PlatformStore } from '../open.ts';
 import { contactRowsOf } from './contact-rows.ts';
 import type { Delivery } from './port.ts';
 

@@ -1,7 +1,7 @@
 import type { ContactRows } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { everyItem } from '../every-item.ts';
-import type { PlatformStore } from '../ports.ts';
+import type { PlatformStore } from '../open.ts';
 import { ownersOf } from './recipients.ts';
 
 export const contactRowsOf = async (

@@ -1,12 +1,20 @@
-import { toField, withoutCode } from '@perennial/messages/message';
+import type { NoticeChannel } from '@perennial/domain/notice/rules';
+import { type Text, toField, withoutCode } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
-import type { DeliveryRepository } from './port.ts';
+import type { DeliveryState } from './port.ts';
 import { reportOutcome } from './report-outcome.ts';
 import { storedError } from './stored-error.ts';
 
+/**
+ * Gives up on `channel`, also after it was sent there: queues the delivery on its next channel, or parks it if there
+ * is none. Returns the new state, or undefined if the delivery is no longer on that channel.
+ */
 export const fallBack =
-  (context: StoreContext): DeliveryRepository['fallBack'] =>
-  (id, { channel, at, error: fullError }) =>
+  (context: StoreContext) =>
+  (
+    id: string,
+    { channel, at, error: fullError }: { channel: NoticeChannel; error: Text | string; at: number },
+  ): Promise<DeliveryState | undefined> =>
     context.transact(async (session) => {
       const { rows } = context;
       const row = await rows.deliveries.findOne({ _id: id, channel }, { session });

@@ -1,6 +1,7 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { Delivery, PlatformStore } from '../ports.ts';
+import type { PlatformStore } from '../open.ts';
 import { notify } from './notify.ts';
+import type { Delivery } from './port.ts';
 import { administrators } from './recipients.ts';
 
 export type AdministratorStore = Pick<PlatformStore, 'deliveries' | 'identity' | 'registers'>;

@@ -2,12 +2,10 @@ import type { ConfirmationLetter } from '@perennial/domain/approval/rules';
 import type { Invitation } from '@perennial/domain/calendar/icalendar';
 import type { Route } from '@perennial/domain/notice/channel';
 import type { Audience, EventKind, NoticeChannel } from '@perennial/domain/notice/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import type { Traced } from '@perennial/domain/trace/context';
 import type { VendorContact } from '@perennial/domain/vendor/rules';
 import type { Coded, Text } from '@perennial/messages/message';
-import type { Page } from '../core/page.ts';
 
 /** A one-time link to a person. */
 export type LetterKind = 'invitation' | 'reset' | 'recovery';
@@ -121,37 +119,3 @@ export type DeliveryFailure = {
   park: boolean;
   attempted: boolean;
 };
-
-export interface DeliveryRepository {
-  /** Queues the result of `notify`. Skips ids that were queued before and returns the number of new ones. */
-  queue(deliveries: readonly Delivery[]): Promise<number>;
-  /** Whether this notification was queued for the recipient, on any channel. */
-  isQueued(notification: string, recipient: string): Promise<boolean>;
-  /** Pages and codes come first, and on top of `limit`. */
-  lease(now: number, leaseMs: number, limit: number): Promise<Delivery[]>;
-  /** When an earlier message of the same ticket to the same address is due, if one is still queued. */
-  earlierDueAt(delivery: Delivery): Promise<number | undefined>;
-  postpone(id: string, dueAt: number): Promise<void>;
-  sent(id: string, now: number): Promise<void>;
-  failed(id: string, failure: DeliveryFailure): Promise<void>;
-  /**
-   * Gives up on `channel`, also after it was sent there: queues the delivery on its next channel, or parks it if there
-   * is none. Returns the new state, or undefined if the delivery is no longer on that channel.
-   */
-  fallBack(
-    id: string,
-    failure: { channel: NoticeChannel; error: Text | string; at: number },
-  ): Promise<DeliveryState | undefined>;
-  /** Newest first. */
-  list(scope: Scope, filter: DeliveryFilter): Promise<Page<Delivery>>;
-  /** The mails to a customer's people since then that were about no ticket. */
-  otherMails(tenant: string, customer: string, since: number): Promise<Delivery[]>;
-  /** The number of held deliveries of each customer. */
-  countHeld(scope: Scope): Promise<Map<string, number>>;
-  /** Ends a customer's hold. The deliveries that are `kept` stay held, and can be replayed one by one. */
-  release(scope: Scope, customer: string, reason: string): Promise<{ sent: number; kept: number }>;
-  /** Queues a parked or held delivery; undefined for any other. Writes an audit event. */
-  replay(scope: Scope, id: string, reason: string): Promise<Delivery | undefined>;
-  /** Queues all matching parked deliveries again, each with its audit event, and returns their number. */
-  replayAll(scope: Scope, filter: ReplayFilter, reason: string): Promise<number>;
-}

@@ -6,8 +6,9 @@ import { hasLeft } from '@perennial/domain/notice/subscribers';
 import type { Person } from '@perennial/domain/register/schema';
 import { roles as accessRoles, type Scope } from '@perennial/domain/scope/rules';
 import type { TicketStaff } from '@perennial/domain/ticket/staff';
-import type { PlatformStore } from '../ports.ts';
-import type { PeopleFilter, RegisterRepository } from '../register/port.ts';
+import type { PlatformStore } from '../open.ts';
+import type { PeopleFilter } from '../register/port.ts';
+import type { RegisterRepository } from '../register/repository.ts';
 import type { Recipient } from './notify.ts';
 
 type Registers = Pick<PlatformStore, 'registers'>;

@@ -2,12 +2,12 @@
 import { itemsOf, memberOf } from '@perennial/domain/input/salvage';
 import { customerAudiences } from '@perennial/domain/notice/rules';
 import { customerRow } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { Rows } from '../core/rows.ts';
 import { isHeldRow } from '../register/held.ts';
 import { registerKey } from '../register/references.ts';
 import { writeRow } from '../register/write-row.ts';
-import type { DeliveryRepository } from './port.ts';
 
 type Row = Rows['deliveries'];
 
@@ -34,12 +34,9 @@ const worthSending = (held: Row[], at: number): Row[] => {
   return [...signatures, ...others.slice(0, maxSent)];
 };
 
-export const releases = ({
-  rows,
-  transact,
-  now,
-}: StoreContext): Pick<DeliveryRepository, 'release' | 'countHeld'> => ({
-  async countHeld({ tenant }) {
+export const releases = ({ rows, transact, now }: StoreContext) => ({
+  /** The number of held deliveries of each customer. */
+  async countHeld({ tenant }: Scope): Promise<Map<string, number>> {
     const counts = await rows.deliveries
       .aggregate<{ _id: string; count: number }>([
         { $match: { tenant, state: 'held' } },
@@ -48,7 +45,8 @@ export const releases = ({
       .toArray();
     return new Map(counts.map(({ _id, count }) => [_id, count]));
   },
-  release: (scope, customer, reason) =>
+  /** Ends a customer's hold. The deliveries that are `kept` stay held, and can be replayed one by one. */
+  release: (scope: Scope, customer: string, reason: string): Promise<{ sent: number; kept: number }> =>
     transact(async (session) => {
       const { tenant } = scope;
       const at = now();

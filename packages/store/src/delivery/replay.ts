@@ -4,7 +4,7 @@ import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Rows } from '../core/rows.ts';
-import type { DeliveryRepository } from './port.ts';
+import type { Delivery, ReplayFilter } from './port.ts';
 import { deliveryOf } from './row.ts';
 
 type Row = Rows['deliveries'];
@@ -12,11 +12,7 @@ type Row = Rows['deliveries'];
 /** Rows per transaction. */
 const batch = 200;
 
-export const replays = ({
-  rows,
-  transact,
-  now,
-}: StoreContext): Pick<DeliveryRepository, 'replay' | 'replayAll'> => {
+export const replays = ({ rows, transact, now }: StoreContext) => {
   const requeue = (scope: Scope, filter: mongo.Filter<Row>, reason: string): Promise<Row[]> =>
     transact(async (session) => {
       const { tenant, customer } = scope;
@@ -52,9 +48,15 @@ export const replays = ({
       return found.map(queued);
     });
   return {
-    replay: async (scope, id, reason) =>
+    /** Queues a parked or held delivery; undefined for any other. Writes an audit event. */
+    replay: async (scope: Scope, id: string, reason: string): Promise<Delivery | undefined> =>
       (await requeue(scope, { _id: id, state: { $in: ['parked', 'held'] } }, reason)).map(deliveryOf)[0],
-    async replayAll(scope, { ticket, webhook, channel, since = 0, until = Number.MAX_SAFE_INTEGER }, reason) {
+    /** Queues all matching parked deliveries again, each with its audit event, and returns their number. */
+    async replayAll(
+      scope: Scope,
+      { ticket, webhook, channel, since = 0, until = Number.MAX_SAFE_INTEGER }: ReplayFilter,
+      reason: string,
+    ): Promise<number> {
       const filter: mongo.Filter<Row> = {
         createdAt: { $gte: since, $lt: until },
         ...(ticket === undefined ? {} : { ticket }),

@@ -3,9 +3,9 @@ import type { StoreContext } from '../core/context.ts';
 import { leaseRows, leaseRowsFairly } from '../core/queue.ts';
 import { textUpdate } from '../core/text-update.ts';
 import type { Session } from '../core/transaction.ts';
-import type { DeliveryRepository } from '../ports.ts';
 import { fallBack } from './fall-back.ts';
 import { listDeliveries } from './list.ts';
+import type { Delivery, DeliveryFailure } from './port.ts';
 import { queueDeliveries } from './queue.ts';
 import { releases } from './release.ts';
 import { replays } from './replay.ts';
@@ -14,15 +14,19 @@ import { deliveryOf } from './row.ts';
 import { storedError } from './stored-error.ts';
 import { isUrgent, urgentEvents } from './urgent.ts';
 
-export const deliveryRepository = (context: StoreContext): DeliveryRepository => {
+export const deliveryRepository = (context: StoreContext) => {
   const { rows, transact } = context;
   return {
-    queue: (deliveries) => transact((session) => queueDeliveries(rows, session, deliveries)),
-    async isQueued(notification, recipient) {
+    /** Queues the result of `notify`. Skips ids that were queued before and returns the number of new ones. */
+    queue: (deliveries: readonly Delivery[]): Promise<number> =>
+      transact((session) => queueDeliveries(rows, session, deliveries)),
+    /** Whether this notification was queued for the recipient, on any channel. */
+    async isQueued(notification: string, recipient: string): Promise<boolean> {
       const ids = noticeChannels.map((channel) => `${notification}/${recipient}/${channel}`);
       return (await rows.deliveries.findOne({ _id: { $in: ids } })) !== null;
     },
-    async lease(at, leaseMs, limit) {
+    /** Pages and codes come first, and on top of `limit`. */
+    async lease(at: number, leaseMs: number, limit: number): Promise<Delivery[]> {
       const oldest = await leaseRowsFairly(rows.deliveries, at, leaseMs, limit);
       // A single row was the only one that is due.
       const urgent =
@@ -31,7 +35,8 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
           : [];
       return [...urgent, ...oldest].map(deliveryOf).sort((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)));
     },
-    async earlierDueAt({ tenant, ticket, seq, channel, address }) {
+    /** When an earlier message of the same ticket to the same address is due, if one is still queued. */
+    async earlierDueAt({ tenant, ticket, seq, channel, address }: Delivery): Promise<number | undefined> {
       const filter = { tenant, ticket, channel, address, seq: { $lt: seq } };
       // As an expression, these leave the planner only the index of the ticket.
       const $expr = {
@@ -55,10 +60,10 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
       const found = await rows.jobs.aggregate<{ dueAt: number }>(pipeline, { hint: { _id: 1 } }).toArray();
       return found[0]?.dueAt;
     },
-    async postpone(id, dueAt) {
+    async postpone(id: string, dueAt: number): Promise<void> {
       await rows.deliveries.updateOne({ _id: id, state: 'queued' }, { $set: { dueAt } });
     },
-    async sent(id, at) {
+    async sent(id: string, at: number): Promise<void> {
       const row = await rows.deliveries.findOneAndUpdate(
         { _id: id },
         { $set: { state: 'sent', sentAt: at }, $unset: { letter: '' }, $inc: { attempts: 1 } },
@@ -66,7 +71,7 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
       );
       if (row?.isReplayed) await transact((session) => reportOutcome(context, session, row));
     },
-    async failed(id, { error, at, retryAt, park, attempted }) {
+    async failed(id: string, { error, at, retryAt, park, attempted }: DeliveryFailure): Promise<void> {
       const { $set, $unset } = textUpdate('lastError', storedError(error));
       const write = (session?: Session) =>
         rows.deliveries.findOneAndUpdate(
@@ -87,8 +92,10 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
       });
     },
     fallBack: fallBack(context),
+    /** Newest first. */
     list: listDeliveries(context),
-    otherMails: (tenant, customer, since) =>
+    /** The mails to a customer's people since then that were about no ticket. */
+    otherMails: (tenant: string, customer: string, since: number): Promise<Delivery[]> =>
       context.rows.deliveries
         .find({ tenant, createdAt: { $gte: since }, customer, channel: 'email', ticket: { $not: /^T-\d+$/ } })
         .map(deliveryOf)
@@ -97,3 +104,5 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
     ...releases(context),
   };
 };
+
+export type DeliveryRepository = ReturnType<typeof deliveryRepository>;

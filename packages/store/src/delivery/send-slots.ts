@@ -3,20 +3,15 @@ import { type SendSlot, sendLimits, waitForSlot } from '@perennial/domain/notice
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 
-export interface SendSlotRepository {
-  /** Counts the message and returns 0, or returns the milliseconds until it would fit. */
-  take(slot: SendSlot): Promise<number>;
-  release(slot: SendSlot): Promise<void>;
-}
-
 /** The provider counts from when a request arrives, which is up to a timeout after it was counted here. */
 const marginMs = 5_000;
 
 const idOf = ({ tenant, budget, address }: SendSlot): string => `${tenant}/${budget}/${hashOf(address)}`;
 const keyOf = ({ key }: SendSlot): string => hashOf(key).slice(-16);
 
-export const sendSlotRepository = ({ rows, transact, now }: StoreContext): SendSlotRepository => ({
-  take: (slot) =>
+export const sendSlotRepository = ({ rows, transact, now }: StoreContext) => ({
+  /** Counts the message and returns 0, or returns the milliseconds until it would fit. */
+  take: (slot: SendSlot): Promise<number> =>
     transact(async (session) => {
       const [_id, key, at] = [idOf(slot), keyOf(slot), now()];
       const limits = sendLimits[slot.budget].map(({ count, ms }) => ({ count, ms: ms + marginMs }));
@@ -34,7 +29,7 @@ export const sendSlotRepository = ({ rows, transact, now }: StoreContext): SendS
       await rows.sendSlots.replaceOne({ _id }, next, { session, upsert: true });
       return 0;
     }),
-  async release(slot) {
+  async release(slot: SendSlot): Promise<void> {
     await rows.sendSlots.updateOne({ _id: idOf(slot) }, { $pull: { sent: { key: keyOf(slot) } } });
   },
 });

@@ -9,26 +9,7 @@ import type { StoreContext } from '../core/context.ts';
 import { atOwnSites } from '../core/reach.ts';
 import type { Session } from '../core/transaction.ts';
 
-export interface DiagnosisRepository {
-  /**
-   * With `hasChecks`, gives it a recent run of the same site and module, or a new one. Returns the first one with this id.
-   * @throws DomainError `limit.rate`
-   */
-  start(scope: Scope, draft: Diagnosis, hasChecks: boolean): Promise<Diagnosis>;
-  get(scope: Scope, id: string): Promise<Diagnosis | undefined>;
-  /** The caller's ten newest. */
-  own(scope: Scope): Promise<Diagnosis[]>;
-  /** The one that this inbound message was sent for. */
-  ofInbound(scope: Scope, inbound: string): Promise<Diagnosis | undefined>;
-  /** Sets the fields that it does not have yet. */
-  complete(
-    scope: Scope,
-    of: Diagnosis,
-    fields: Pick<Diagnosis, 'result' | 'inbound' | 'ticket'>,
-  ): Promise<Diagnosis>;
-}
-
-export const diagnosisRepository = ({ rows, transact, now }: StoreContext): DiagnosisRepository => {
+export const diagnosisRepository = ({ rows, transact, now }: StoreContext) => {
   const scoped = ({ tenant, customer }: Scope) => ({ tenant, ...(customer !== undefined && { customer }) });
   const one = (scope: Scope, id: string) => ({
     _id: `${scope.tenant}/${id}`,
@@ -75,7 +56,11 @@ export const diagnosisRepository = ({ rows, transact, now }: StoreContext): Diag
   };
 
   return {
-    start: (scope, draft, hasChecks) =>
+    /**
+     * With `hasChecks`, gives it a recent run of the same site and module, or a new one. Returns the first one with this id.
+     * @throws DomainError `limit.rate`
+     */
+    start: (scope: Scope, draft: Diagnosis, hasChecks: boolean): Promise<Diagnosis> =>
       transact(async (session) => {
         const { tenant, customer, id, by, at } = draft;
         const first = await rows.diagnoses.findOne(one(scope, id), { session });
@@ -97,8 +82,10 @@ export const diagnosisRepository = ({ rows, transact, now }: StoreContext): Diag
           });
         return save(session, scope, hasChecks ? { ...draft, run: runFor(draft, recent) } : draft, 'started');
       }),
-    get: async (scope, id) => (await rows.diagnoses.findOne(one(scope, id)))?.diagnosis,
-    own: async (scope) =>
+    get: async (scope: Scope, id: string): Promise<Diagnosis | undefined> =>
+      (await rows.diagnoses.findOne(one(scope, id)))?.diagnosis,
+    /** The caller's ten newest. */
+    own: async (scope: Scope): Promise<Diagnosis[]> =>
       (
         await rows.diagnoses
           .find({ ...scoped(scope), 'diagnosis.by': scope.actor.id })
@@ -106,9 +93,15 @@ export const diagnosisRepository = ({ rows, transact, now }: StoreContext): Diag
           .limit(10)
           .toArray()
       ).map(({ diagnosis }) => diagnosis),
-    ofInbound: async (scope, inbound) =>
+    /** The one that this inbound message was sent for. */
+    ofInbound: async (scope: Scope, inbound: string): Promise<Diagnosis | undefined> =>
       (await rows.diagnoses.findOne({ ...scoped(scope), 'diagnosis.inbound': inbound }))?.diagnosis,
-    complete: (scope, given, fields) =>
+    /** Sets the fields that it does not have yet. */
+    complete: (
+      scope: Scope,
+      given: Diagnosis,
+      fields: Pick<Diagnosis, 'result' | 'inbound' | 'ticket'>,
+    ): Promise<Diagnosis> =>
       transact(async (session) => {
         const old = (await rows.diagnoses.findOne(one(scope, given.id), { session }))?.diagnosis ?? given;
         if (Object.keys(fields).every((name) => name in old)) return old;

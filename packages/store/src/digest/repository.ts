@@ -1,9 +1,9 @@
 import { isScratchTenant } from '@perennial/domain/vendor/scratch';
 import type { StoreContext } from '../core/context.ts';
-import type { DigestRepository } from './port.ts';
 
-export const digestRepository = ({ rows }: StoreContext): DigestRepository => ({
-  async tenants() {
+export const digestRepository = ({ rows }: StoreContext) => ({
+  /** Vendors with a register of their own, in order. */
+  async tenants(): Promise<string[]> {
     const found: string[] = [];
     for (let last = ''; ;) {
       const [next] = await rows.registers

@@ -11,8 +11,3 @@ export type DriftTicket = {
   /** The site has caught up, or the plan has. */
   gone: boolean;
 };
-
-export interface DriftRepository {
-  ofTenant(tenant: string): Promise<DriftTicket[]>;
-  put(drift: DriftTicket): Promise<void>;
-}

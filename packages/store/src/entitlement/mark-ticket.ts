@@ -4,14 +4,14 @@ import { appendAudit } from '../audit/append.ts';
 import { canonicalize } from '../core/canonicalize.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
-import type { PlatformStore } from '../ports.ts';
 import { ticketGoingOn } from '../ticket/going-on.ts';
+import type { TicketRepository } from '../ticket/repository.ts';
 import { holdingId } from './book.ts';
 import type { Draws } from './draws.ts';
 import type { HoldingRow } from './holding-row.ts';
 import { followAll } from './settle.ts';
 
-type Deps = Parameters<typeof followAll>[3] & Pick<PlatformStore, 'tickets'>;
+type Deps = Parameters<typeof followAll>[3] & { tickets: TicketRepository };
 
 type Marks = Required<Pick<HoldingRow, 'priced' | 'ordered'>>;
 

@@ -8,9 +8,9 @@ import type { Work } from '@perennial/domain/entitlement/service-of';
 import { settle } from '@perennial/domain/entitlement/settle';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
+import type { ContractRepository } from '../contract/repository.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
-import type { PlatformStore } from '../ports.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { asFarAs } from './as-far-as.ts';
 import { type Cause, counterId, holderOf, holdingId, isCounted, openBook, type Ticket } from './book.ts';
@@ -36,7 +36,7 @@ export type Meter = {
 };
 
 type Deps = {
-  contracts: Pick<PlatformStore['contracts'], 'allInForce'>;
+  contracts: Pick<ContractRepository, 'allInForce'>;
   contractOf: KnownContracts;
   mark: MarkTicket;
 };

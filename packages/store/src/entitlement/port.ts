@@ -1,6 +1,4 @@
-import type { Contract } from '@perennial/domain/contract/rules';
 import type { Entitlement, Refusal, ServiceKey, ZeroRule } from '@perennial/domain/entitlement/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
 
 /** Units are milliseconds where a service is counted in hours, whole units otherwise. */
 export type EntitlementUse = {
@@ -65,29 +63,3 @@ export type Delivered = Pick<Charge, 'service' | 'unit' | 'rate'> & {
 };
 
 export type UseTotal = Delivered & Pick<EntitlementUse, 'period' | 'reserved' | 'drawn' | 'billed'>;
-
-export interface EntitlementRepository {
-  /**
-   * The twelve services in the periods that `at` lies in; empty where this version of the contract names none.
-   * With `until`, as they were before that instant.
-   */
-  use(scope: Scope, contract: Contract, at: number, until?: number): Promise<EntitlementUse[]>;
-  /** Of the services that have a rate, oldest first. */
-  charges(scope: Scope, contract: Pick<Contract, 'id'>): Promise<Charge[]>;
-  /** The work that was finished from `from` until before `to`, by service, unit and rate. */
-  delivered(
-    scope: Scope,
-    contract: Pick<Contract, 'id'>,
-    span: { from: number; to: number },
-  ): Promise<Delivered[]>;
-  /** The contract that each of these runs of a customer counts under, by number. */
-  contractsOf(scope: Scope, customer: string, nos: string[]): Promise<Map<string, string>>;
-  /** When a run, a session or other work without a ticket counts for the scope's customer. */
-  countsAt(scope: Scope & { customer: string }, no: string): Promise<number | undefined>;
-  /** Those of these service requests that draw on a contract, and have ordered no work yet. */
-  unserved(scope: Scope, nos: string[]): Promise<string[]>;
-  /** Undefined where its contract counted nothing when it was opened, or the ticket is outside the scope. */
-  ofTicket(scope: Scope, no: string): Promise<TicketEntitlement | undefined>;
-  /** What a migration, an upgrade or a regulation update (`regulation/{id}`) holds, by customer. With `hours`: what it would hold if it took that long. */
-  ofRun(scope: Scope, no: string, hours?: number): Promise<(TicketEntitlement & { customer: string })[]>;
-}

@@ -1,4 +1,5 @@
 import { hourMs } from '@perennial/domain/calendar/dates';
+import type { Contract } from '@perennial/domain/contract/rules';
 import { eachService } from '@perennial/domain/entitlement/each-service';
 import { grantedOf } from '@perennial/domain/entitlement/grants';
 import { freeOf } from '@perennial/domain/entitlement/open-counter';
@@ -7,12 +8,11 @@ import { settle } from '@perennial/domain/entitlement/settle';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
-import type { EntitlementRepository, EntitlementUse } from '../ports.ts';
 import { counterId, isCounted } from './book.ts';
 import type { HoldingRow } from './holding-row.ts';
 import { chargesOf, everHeldUnder, subjectOf, totalsBefore } from './ledger.ts';
 import { holdingsOfRun } from './meter.ts';
-import type { Delivered, UseTotal } from './port.ts';
+import type { Charge, Delivered, EntitlementUse, TicketEntitlement, UseTotal } from './port.ts';
 import { type Use, useAt, useKey } from './use-of.ts';
 import { entitlementOf } from './view.ts';
 
@@ -68,7 +68,7 @@ const withHours = async (rows: Collections, row: HoldingRow, hours: number): Pro
   return outcome?.ok ? { ...row, holding: outcome.holding } : row;
 };
 
-export const entitlementRepository = ({ rows }: StoreContext): EntitlementRepository => {
+export const entitlementRepository = ({ rows }: StoreContext) => {
   type Sum = Pick<Counter, 'reserved' | 'drawn' | 'billed'>;
   /** What the tickets hold of services without a limit, by service. */
   const heldOf = async ({ tenant }: Scope, contract: string, uses: Use[]): Promise<Map<string, Sum>> => {
@@ -94,7 +94,11 @@ export const entitlementRepository = ({ rows }: StoreContext): EntitlementReposi
     return sums;
   };
   return {
-    async use(scope, contract, at, until) {
+    /**
+     * The twelve services in the periods that `at` lies in; empty where this version of the contract names none.
+     * With `until`, as they were before that instant.
+     */
+    async use(scope: Scope, contract: Contract, at: number, until?: number): Promise<EntitlementUse[]> {
       const { services } = contract;
       if (!services) return [];
       const uses = eachService((key) => useAt(contract, key, services[key], at));
@@ -118,7 +122,8 @@ export const entitlementRepository = ({ rows }: StoreContext): EntitlementReposi
         return shown(use, { ...row.counter, ...(newer ? { limit: use.counter.limit } : {}) });
       });
     },
-    async charges({ tenant, customer }, { id }) {
+    /** Of the services that have a rate, oldest first. */
+    async charges({ tenant, customer }: Scope, { id }: Pick<Contract, 'id'>): Promise<Charge[]> {
       const rated = { $or: [{ rate: { $exists: true } }, { 'past.rate': { $exists: true } }] };
       const found = await rows.holdings
         .find({ $and: [everHeldUnder(tenant, id), rated], ...(customer === undefined ? {} : { customer }) })
@@ -126,33 +131,50 @@ export const entitlementRepository = ({ rows }: StoreContext): EntitlementReposi
         .toArray();
       return found.flatMap((row) => chargesOf(row, id)).sort((a, b) => a.at - b.at);
     },
-    async delivered({ tenant }, { id }, { from, to }) {
+    /** The work that was finished from `from` until before `to`, by service, unit and rate. */
+    async delivered(
+      { tenant }: Scope,
+      { id }: Pick<Contract, 'id'>,
+      { from, to }: { from: number; to: number },
+    ): Promise<Delivered[]> {
       const [before, after] = await Promise.all([
         totalsBefore(rows, tenant, id, from),
         totalsBefore(rows, tenant, id, to),
       ]);
       return difference(before, after);
     },
-    async contractsOf({ tenant }, customer, nos) {
+    /** The contract that each of these runs of a customer counts under, by number. */
+    async contractsOf({ tenant }: Scope, customer: string, nos: string[]): Promise<Map<string, string>> {
       const ids = nos.flatMap((no) => [`${tenant}/${no}`, `${tenant}/${no}/${customer}`]);
       const found = await rows.holdings.find({ _id: { $in: ids }, customer }).toArray();
       return new Map(found.map((row) => [subjectOf(row), row.contract]));
     },
-    countsAt: async ({ tenant, customer }, no) =>
+    /** When a run, a session or other work without a ticket counts for the scope's customer. */
+    countsAt: async (
+      { tenant, customer }: Scope & { customer: string },
+      no: string,
+    ): Promise<number | undefined> =>
       (await rows.holdings.findOne({ _id: `${tenant}/${no}/${customer}` }))?.at,
 
-    async unserved({ tenant }, nos) {
+    /** Those of these service requests that draw on a contract, and have ordered no work yet. */
+    async unserved({ tenant }: Scope, nos: string[]): Promise<string[]> {
       const found = await rows.holdings.find({ _id: { $in: nos.map((no) => `${tenant}/${no}`) } }).toArray();
       return found
         .filter(({ ticket, ordered = [], priced = [] }) => ordered.length === 0 && !priced.includes(ticket))
         .map(({ ticket }) => ticket);
     },
 
-    async ofTicket({ tenant, customer }, no) {
+    /** Undefined where its contract counted nothing when it was opened, or the ticket is outside the scope. */
+    async ofTicket({ tenant, customer }: Scope, no: string): Promise<TicketEntitlement | undefined> {
       const row = await rows.holdings.findOne({ _id: `${tenant}/${no}` });
       return row && (customer === undefined || row.customer === customer) ? entitlementOf(row) : undefined;
     },
-    async ofRun({ tenant, customer }, no, hours) {
+    /** What a migration, an upgrade or a regulation update (`regulation/{id}`) holds, by customer. With `hours`: what it would hold if it took that long. */
+    async ofRun(
+      { tenant, customer }: Scope,
+      no: string,
+      hours?: number,
+    ): Promise<(TicketEntitlement & { customer: string })[]> {
       const found = await rows.holdings
         .find({ ...holdingsOfRun({ tenant, no }), ...(customer === undefined ? {} : { customer }) })
         .sort({ _id: 1 })
@@ -163,3 +185,5 @@ export const entitlementRepository = ({ rows }: StoreContext): EntitlementReposi
     },
   };
 };
+
+export type EntitlementRepository = ReturnType<typeof entitlementRepository>;

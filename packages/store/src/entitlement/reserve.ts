@@ -6,12 +6,12 @@ import { reserve } from '@perennial/domain/entitlement/reserve';
 import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
-import type { EntitlementRefusal, TicketEntitlement } from '../ports.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { approvedOverdraw } from './approved-overdraw.ts';
 import { reserveAtOpening } from './as-far-as.ts';
 import { type Book, type Cause, counterId, holdingId, isCounted, openBook, type Ticket } from './book.ts';
 import type { HoldingRow } from './holding-row.ts';
+import type { EntitlementRefusal, TicketEntitlement } from './port.ts';
 import { type Asks, type Use, unitsForeseen, useOf } from './use-of.ts';
 import { entitlementOf } from './view.ts';
 

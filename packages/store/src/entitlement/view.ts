@@ -1,5 +1,5 @@
-import type { TicketEntitlement } from '../ports.ts';
 import type { HoldingRow } from './holding-row.ts';
+import type { TicketEntitlement } from './port.ts';
 
 export const entitlementOf = ({
   service,

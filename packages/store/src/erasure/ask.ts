@@ -3,10 +3,12 @@
 import {
   askingFault,
   confirmingFault,
+  type Erasure,
   type Obstacle,
   secondPersonFaults,
 } from '@perennial/domain/erasure/rules';
 import { DomainError, notFound } from '@perennial/domain/errors';
+import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
@@ -19,7 +21,6 @@ import { begin } from './begin.ts';
 import { type Found, findPerson } from './find-person.ts';
 import { note } from './note.ts';
 import { obstaclesOf } from './obstacles.ts';
-import type { ErasureRepository } from './port.ts';
 import { type ErasureRow, erasureKey, viewOf } from './row.ts';
 import { firstStep } from './steps.ts';
 
@@ -40,9 +41,7 @@ const refuseObstacles = (person: string, obstacles: Obstacle[]): void => {
   );
 };
 
-export const erasureCommands = (
-  store: StoreContext,
-): Pick<ErasureRepository, 'person' | 'ask' | 'confirm' | 'cancel' | 'obstacles'> => {
+export const erasureCommands = (store: StoreContext) => {
   const { rows, transact, now } = store;
   /** A customer's user is nobody who erases; a person of another vendor is not there. */
   const find = async (session: Session, { tenant, customer }: Scope, id: string): Promise<Found> => {
@@ -70,8 +69,14 @@ export const erasureCommands = (
     return viewOf(row);
   };
   return {
-    person: async (scope, id) => (await transact((session) => find(session, scope, id))).person,
-    ask: (scope, id, reason) =>
+    /**
+     * `id` is a person's, a contact's in their customer's list of people, or the number of a ticket for its requester.
+     * `ask`, `confirm` and `cancel` take the same. @throws DomainError `notFound`
+     */
+    person: async (scope: Scope, id: string): Promise<Person> =>
+      (await transact((session) => find(session, scope, id))).person,
+    /** @throws DomainError `erasure.conflict` where one is under way or done, `erasure.handOver` naming each obstacle. */
+    ask: (scope: Scope, id: string, reason: string): Promise<Erasure> =>
       transact(async (session) => {
         const { tenant, actor } = scope;
         const found = await find(session, scope, id);
@@ -105,7 +110,11 @@ export const erasureCommands = (
         };
         return write(session, scope, row, 'asked', reason);
       }),
-    confirm: (scope, id, reason) =>
+    /**
+     * From here on it is carried out.
+     * @throws DomainError `erasure.conflict` where none waits or the same person asked, `erasure.handOver`.
+     */
+    confirm: (scope: Scope, id: string, reason?: string): Promise<Erasure> =>
       transact(async (session) => {
         const { tenant, actor } = scope;
         const found = await find(session, scope, id);
@@ -118,7 +127,8 @@ export const erasureCommands = (
         const row = await begin(store, session, scope, { ...asked, confirmed }, found);
         return write(session, scope, row, 'confirmed', reason);
       }),
-    cancel: (scope, id, reason) =>
+    /** @throws DomainError `erasure.conflict` where none waits to be confirmed. */
+    cancel: (scope: Scope, id: string, reason: string): Promise<Erasure> =>
       transact(async (session) => {
         const { unregistered: _, ...asked } = await waiting(session, scope, await find(session, scope, id));
         const cancelled = { by: scope.actor.id, at: now(), reason };
@@ -130,6 +140,7 @@ export const erasureCommands = (
           reason,
         );
       }),
-    obstacles: ({ tenant }, person) => transact((session) => obstaclesOf({ rows, session, tenant, person })),
+    obstacles: ({ tenant }: Scope, person: string): Promise<Obstacle[]> =>
+      transact((session) => obstaclesOf({ rows, session, tenant, person })),
   };
 };

@@ -3,10 +3,11 @@
 import { excerptOf } from '@perennial/domain/erasure/review';
 import type { EarlierChange } from '@perennial/domain/erasure/rules';
 import { isFields } from '@perennial/domain/erasure/scrub';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import { encodeCursor, pairCursor } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
 import { registerKey } from '../register/references.ts';
-import type { ErasureRepository } from './port.ts';
 import { collectionNamed, ownerOf } from './record-name.ts';
 import { isByText } from './row.ts';
 import { pseudonymOf } from './subject.ts';
@@ -34,9 +35,10 @@ function* textsIn(
       yield* textsIn(inner, person, pseudonym, [...path, name]);
 }
 
+/** A page may be empty and still have a `nextCursor`. */
 export const earlierChanges =
-  ({ rows }: StoreContext, treatments: Treatments): ErasureRepository['earlierChanges'] =>
-  async ({ tenant }, cursor) => {
+  ({ rows }: StoreContext, treatments: Treatments) =>
+  async ({ tenant }: Pick<Scope, 'tenant'>, cursor?: string): Promise<Page<EarlierChange>> => {
     const [from, after] = pairCursor(cursor) ?? ['', ''];
     const erasures = await rows.erasures.find({ tenant }).toArray();
     const people = await Promise.all(

@@ -8,7 +8,7 @@ import { syncJob } from '../job/write.ts';
 import { unshared } from './gather.ts';
 import { keptIds } from './ids.ts';
 import { entryOf } from './note.ts';
-import type { ErasureJob, ErasureRepository, Place } from './port.ts';
+import type { ErasureJob, Place } from './port.ts';
 import { type ErasureRow, erasureKey, jobOf, nextRound, placeOf } from './row.ts';
 import { subjectOf } from './subject.ts';
 import type { Done, Step } from './work.ts';
@@ -59,11 +59,15 @@ const noteOf = (row: ErasureRow, next: ErasureRow, taken: NonNullable<Done['coun
   };
 };
 
-export const takePage = (store: StoreContext, steps: Step[]): ErasureRepository['page'] => {
+/**
+ * One page, in one transaction with its audit event and the place that comes next: whoever dies before has done
+ * nothing, whoever dies after goes on behind it. Undefined when there is nothing more to do for now.
+ */
+export const takePage = (store: StoreContext, steps: Step[]) => {
   const { rows, transact, now } = store;
   const values = personalValues(store);
   const ids = keptIds();
-  return async (job, leaseMs) => {
+  return async (job: ErasureJob, leaseMs: number): Promise<ErasureJob | undefined> => {
     const step = await firstStepWithRows(steps, rows, job);
     return transact(async (session) => {
       const { tenant, person } = job;

@@ -1,19 +1,26 @@
 /** Reads the review list, and records a reviewer's decisions. The next sweep applies them. */
 
 import { contactSeparator } from '@perennial/domain/erasure/review';
-import { askingFault, secondPersonFaults } from '@perennial/domain/erasure/rules';
+import {
+  askingFault,
+  type Erasure,
+  type ReviewItem,
+  type ReviewState,
+  secondPersonFaults,
+} from '@perennial/domain/erasure/rules';
 import { type Identifiers, noIdentifiers, termsOf, withAddresses } from '@perennial/domain/erasure/terms';
 import { DomainError, invalidField } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { pageOf, pairCursor } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
 import type { Session } from '../core/transaction.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
 import { refuseOnHold } from '../retention/hold.ts';
 import { note } from './note.ts';
-import type { ErasureRepository } from './port.ts';
 import { countItems } from './review-list.ts';
 import { type ErasureRow, erasureKey, nextRound, viewOf } from './row.ts';
 
@@ -57,10 +64,15 @@ export const sweepAgain = async (
   return row;
 };
 
-export const erasureReview = (store: StoreContext): Pick<ErasureRepository, 'items' | 'review'> => {
+export const erasureReview = (store: StoreContext) => {
   const { rows, transact, now } = store;
   return {
-    async items({ tenant }, person, { state, limit, cursor }) {
+    /** The review list, in order of record. */
+    async items(
+      { tenant }: Pick<Scope, 'tenant'>,
+      person: string,
+      { state, limit, cursor }: { state?: ReviewState; limit: number; cursor?: string },
+    ): Promise<Page<ReviewItem>> {
       const [after, id] = pairCursor(cursor) ?? ['', ''];
       const record = String(after);
       const found = await rows.erasureItems
@@ -80,7 +92,12 @@ export const erasureReview = (store: StoreContext): Pick<ErasureRepository, 'ite
         (item) => [item.record, item.id],
       );
     },
-    review: (scope, person, { erase, keep, reason }) =>
+    /** Ticks or keeps items by id, and starts another sweep. Items that it does not name stay open. */
+    review: (
+      scope: Scope,
+      person: string,
+      { erase, keep, reason }: { erase: string[]; keep: string[]; reason: string },
+    ): Promise<Erasure> =>
       transact(async (session) => {
         const { tenant, actor } = scope;
         const fault = askingFault(actor, person);

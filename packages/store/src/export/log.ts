@@ -1,11 +1,17 @@
+import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
-import type { ExportLog } from './port.ts';
+import type { Export } from './port.ts';
 
 /** Nothing of its own is stored: that a file was made is the event. */
-export const exportLog = ({ rows, transact, now }: StoreContext): ExportLog => ({
-  note: ({ tenant, actor, requestId }, { customer, ...one }, stream = `export/${actor.id}`) =>
+export const exportLog = ({ rows, transact, now }: StoreContext) => ({
+  /** Durable when it answers, so that nothing leaves unnoticed; one audit event on the stream `export/{actor}`, or that of the record the file shows. */
+  note: (
+    { tenant, actor, requestId }: Scope,
+    { customer, ...one }: Export,
+    stream: string = `export/${actor.id}`,
+  ): Promise<void> =>
     transact((session) =>
       appendAudit(rows, session, [
         {

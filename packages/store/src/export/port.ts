@@ -1,5 +1,3 @@
-import type { Scope } from '@perennial/domain/scope/rules';
-
 /** One file that leaves the house. Of what it holds, how much and nothing else. */
 export type Export = {
   what:
@@ -34,8 +32,3 @@ export type Export = {
   /** SHA-256 of its bytes, where a copy can be checked against the trail later. */
   file?: string;
 };
-
-export interface ExportLog {
-  /** Durable when it answers, so that nothing leaves unnoticed; one audit event on the stream `export/{actor}`, or that of the record the file shows. */
-  note(scope: Scope, one: Export, stream?: string): Promise<void>;
-}

@@ -3,12 +3,6 @@ import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
 import type { Session } from '../core/transaction.ts';
 
-export interface AppliedCommands {
-  has(workflowId: string, commandId: string): Promise<boolean>;
-  /** Oldest first. */
-  latest(workflowId: string, limit: number): Promise<string[]>;
-}
-
 /** No workflow id has a space. */
 const keyOf = (workflowId: string, commandId: string): string => `${workflowId} ${commandId}`;
 
@@ -27,10 +21,11 @@ export const recordCommands = async (
   if (writes.length > 0) await rows.appliedCommands.bulkWrite(writes, { session });
 };
 
-export const appliedCommands = ({ rows }: StoreContext): AppliedCommands => ({
-  has: async (workflowId, commandId) =>
+export const appliedCommands = ({ rows }: StoreContext) => ({
+  has: async (workflowId: string, commandId: string): Promise<boolean> =>
     (await rows.appliedCommands.findOne({ _id: keyOf(workflowId, commandId) })) !== null,
-  async latest(workflowId, limit) {
+  /** Oldest first. */
+  async latest(workflowId: string, limit: number): Promise<string[]> {
     const prefix = keyOf(workflowId, '');
     const found = await rows.appliedCommands
       .find({ _id: { $gt: prefix, $lt: `${workflowId}!` } }, { hint: { _id: 1 } })

@@ -7,7 +7,7 @@ import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { startJob, startJobs, startKey } from '../start/row.ts';
-import type { RestoreHold, RestoreHolds } from './port.ts';
+import type { RestoreHold } from './port.ts';
 
 export type RunKind = 'migration' | 'upgrade';
 
@@ -54,14 +54,15 @@ export const holdRun = (
     await audit(store, session, scope, { no, action: 'restore-hold.placed', reason });
   });
 
-export const restoreHolds = (store: StoreContext, kind: RunKind): RestoreHolds => {
+export const restoreHolds = (store: StoreContext, kind: RunKind) => {
   const runs = runsOf(store, kind);
   return {
-    async restoreHold(tenant, no) {
+    async restoreHold(tenant: string, no: string): Promise<RestoreHold | undefined> {
       return (await runs.findOne({ _id: `${tenant}/${no}` }, { projection: { restoreHold: 1 } }))
         ?.restoreHold;
     },
-    confirmRestore: (scope, no, note) =>
+    /** Lifts the hold and records who confirmed the site's state. Does nothing without a hold. */
+    confirmRestore: (scope: Scope, no: string, note: string): Promise<void> =>
       store.transact(async (session) => {
         const { tenant } = scope;
         const { modifiedCount } = await runs.updateOne(
@@ -75,3 +76,5 @@ export const restoreHolds = (store: StoreContext, kind: RunKind): RestoreHolds =
       }),
   };
 };
+
+export type RestoreHolds = ReturnType<typeof restoreHolds>;

@@ -1,6 +1,6 @@
 import { type HolidayCoverage, holidayCoverage } from '@perennial/domain/calendar/coverage';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { PlatformStore } from '../ports.ts';
+import type { PlatformStore } from '../open.ts';
 
 export type HolidayDataEnd = HolidayCoverage & { calendar: string };
 

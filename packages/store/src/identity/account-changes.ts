@@ -14,7 +14,6 @@ import { queueDeliveries } from '../delivery/queue.ts';
 import { registerKey } from '../register/references.ts';
 import type { RowWrite } from '../register/write-row.ts';
 import { listedOwners } from './listed-owners.ts';
-import type { IdentityStore } from './port.ts';
 
 /** An owner who was removed this recently is still notified, so that replacing them cannot go unnoticed. */
 const formerOwnerMs = 30 * 86_400_000;
@@ -124,9 +123,10 @@ export const noteAddressChanges = async (
   }
 };
 
+/** The newest 200 changes that the vendor made to the accounts of customers' people, newest first. */
 export const accountChangesOf =
-  ({ rows }: StoreContext): IdentityStore['accountChanges'] =>
-  async ({ tenant, customer }, people) => {
+  ({ rows }: StoreContext) =>
+  async ({ tenant, customer }: Scope, people?: string[]): Promise<AccountChange[]> => {
     const filter = {
       tenant,
       ...(customer !== undefined && { customer }),

@@ -13,10 +13,10 @@ import { registerKey } from '../register/references.ts';
 import { writeRow } from '../register/write-row.ts';
 import { unusedAt } from './links.ts';
 import { note } from './note.ts';
-import type { ActivationRepository } from './port.ts';
 import { lockAccess } from './refuse-deactivated.ts';
 
-export const activationRepository = ({ rows, transact, now }: StoreContext): ActivationRepository => {
+/** Both are idempotent, return undefined for an unknown person, and throw `identity.conflict` for the caller's own id. */
+export const activationRepository = ({ rows, transact, now }: StoreContext) => {
   /** Ends the person's roles, audit grants and unused links, and the API keys that they created or that act as them. */
   const endAccess = async (session: Session, scope: Scope, person: string, reason: string): Promise<void> => {
     const { tenant } = scope;
@@ -71,5 +71,11 @@ export const activationRepository = ({ rows, transact, now }: StoreContext): Act
       return row;
     });
 
-  return { deactivate: setActive(false), reactivate: setActive(true) };
+  return {
+    /** Also revokes the person's roles, API keys, audit grants and unused links, in the same transaction. */
+    deactivate: setActive(false),
+    reactivate: setActive(true),
+  };
 };
+
+export type ActivationRepository = ReturnType<typeof activationRepository>;

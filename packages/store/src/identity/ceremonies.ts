@@ -1,12 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import type { StoreContext } from '../core/context.ts';
-import type { CeremonyRepository } from './port.ts';
+import type { Ceremony } from './port.ts';
 
 /** How long a person may take to touch the device; ms. */
 const ceremonyMs = 300_000;
 
-export const ceremonyRepository = ({ rows, now }: StoreContext): CeremonyRepository => ({
-  async begin(purpose, account) {
+/** Challenges of registering and signing in, random and taken once; a signature's is the hash of its manifest. */
+export const ceremonyRepository = ({ rows, now }: StoreContext) => ({
+  /** Answers 32 random bytes, base64url. */
+  async begin(purpose: Ceremony['purpose'], account?: string): Promise<string> {
     const challenge = randomBytes(32).toString('base64url');
     await rows.ceremonies.insertOne({
       _id: challenge,
@@ -16,7 +18,8 @@ export const ceremonyRepository = ({ rows, now }: StoreContext): CeremonyReposit
     });
     return challenge;
   },
-  async take(challenge) {
+  /** Once, within five minutes. */
+  async take(challenge: string): Promise<Ceremony | undefined> {
     const row = await rows.ceremonies.findOne({ _id: challenge });
     // Who deletes it has it: of two at once one.
     const { deletedCount } = await rows.ceremonies.deleteOne({ _id: challenge });
@@ -25,3 +28,5 @@ export const ceremonyRepository = ({ rows, now }: StoreContext): CeremonyReposit
     return { purpose, ...(account === undefined ? {} : { account }) };
   },
 });
+
+export type CeremonyRepository = ReturnType<typeof ceremonyRepository>;

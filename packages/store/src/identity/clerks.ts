@@ -9,7 +9,7 @@ import { sha256 } from '../core/hash.ts';
 import { listedSenders } from '../inbound/senders.ts';
 import { readSettings } from '../vendor/read-settings.ts';
 import { listedOwners } from './listed-owners.ts';
-import type { Clerk, ClerkRepository } from './port.ts';
+import type { Clerk } from './port.ts';
 
 /** The actor id of a contact who signs in with a code and is not in the register of people. */
 export const contactSignInId = (tenant: string, customer: string, email: string): string =>
@@ -43,15 +43,17 @@ const isBarred = async (
   return false;
 };
 
-export const clerkRepository = (context: StoreContext): ClerkRepository => {
+export const clerkRepository = (context: StoreContext) => {
   const { rows } = context;
   return {
-    async tenants() {
+    /** The vendors whose portal takes a mailed code alone. */
+    async tenants(): Promise<string[]> {
       const all = await rows.registers.distinct('tenant');
       const settings = await Promise.all(all.map((tenant) => readSettings(rows, tenant)));
       return all.filter((_, i) => settings[i]?.portalCodes);
     },
-    async find(tenant, email) {
+    /** One for each customer that lists this lower-case address. None if the vendor's setting is off. */
+    async find(tenant: string, email: string): Promise<Clerk[]> {
       if (!(await readSettings(rows, tenant)).portalCodes) return [];
       const { senders } = await listedSenders(rows, tenant, 'email', email);
       const listed = await Promise.all(senders.map(({ customer }) => listedOwners(rows, tenant, customer)));
@@ -73,3 +75,5 @@ export const clerkRepository = (context: StoreContext): ClerkRepository => {
     },
   };
 };
+
+export type ClerkRepository = ReturnType<typeof clerkRepository>;

@@ -2,26 +2,27 @@
 
 import { DomainError } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
+import type { Cause } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { noteAccountChange } from './account-changes.ts';
 import { note } from './note.ts';
-import type { ExternalIdentity, ExternalIdentityRepository } from './port.ts';
+import type { ExternalIdentity } from './port.ts';
 
 /** Issuer and subject together, and never an address: that may be given to somebody else one day. */
 const idOf = (tenant: string, { issuer, subject }: ExternalIdentity): string =>
   `${tenant}/${hashOf([issuer, subject])}`;
 
-export const externalIdentityRepository = ({
-  rows,
-  transact,
-  now,
-}: StoreContext): ExternalIdentityRepository => ({
-  async accountOf(tenant, identity) {
+export const externalIdentityRepository = ({ rows, transact, now }: StoreContext) => ({
+  async accountOf(tenant: string, identity: ExternalIdentity): Promise<string | undefined> {
     const row = await rows.externalIdentities.findOne({ _id: idOf(tenant, identity) });
     return row?.tenant === tenant ? row.account : undefined;
   },
-  link: (cause, identity, account) =>
+  /**
+   * The same again changes nothing.
+   * @throws DomainError `identity.conflict` where the account has another identity of this issuer, or it another account.
+   */
+  link: (cause: Cause, identity: ExternalIdentity, account: string): Promise<void> =>
     transact(async (session) => {
       const { tenant } = cause;
       const { issuer } = identity;
@@ -50,7 +51,8 @@ export const externalIdentityRepository = ({
         changes: [{ path: '/issuer', old: null, new: issuer }],
       });
     }),
-  claim: (once, forgetAt) =>
+  /** True for the first of all who ask; `forgetAt` (epoch ms) when nobody can ask any more. */
+  claim: (once: string, forgetAt: number): Promise<boolean> =>
     transact(async (session) => {
       const _id = hashOf(once);
       if (await rows.usedAnswers.findOne({ _id }, { session })) return false;
@@ -58,3 +60,5 @@ export const externalIdentityRepository = ({
       return true;
     }),
 });
+
+export type ExternalIdentityRepository = ReturnType<typeof externalIdentityRepository>;

@@ -1,7 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { requiredCourse } from '@perennial/domain/access/training';
+import type { RoleHolder } from '@perennial/domain/approval/signers';
 import { DomainError } from '@perennial/domain/errors';
 import { forbiddenBy, isPending, type RoleGrant, validTraining } from '@perennial/domain/people/roles';
+import type { Person } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import { endAuditGrants, setAuditPeriod } from '../audit-grant/follow.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -10,12 +13,12 @@ import { noteAccountChange, ownersSince } from './account-changes.ts';
 import { roleHolders } from './holders.ts';
 import { listedOwners } from './listed-owners.ts';
 import { note } from './note.ts';
-import type { GrantRepository, NewGrant } from './port.ts';
+import type { NewGrant } from './port.ts';
 import { refuseDeactivated } from './refuse-deactivated.ts';
 
 const conflict = (message: Message): DomainError => new DomainError('identity.conflict', message);
 
-export const grantRepository = (context: StoreContext): GrantRepository => {
+export const grantRepository = (context: StoreContext) => {
   const { rows, transact, now } = context;
   /** When the training the role stands on ends; the grant's own end where it stands on none. */
   const endOf = async (session: Session, tenant: string, wanted: NewGrant): Promise<number> => {
@@ -31,7 +34,7 @@ export const grantRepository = (context: StoreContext): GrantRepository => {
     return Math.min(wanted.expiresAt, valid.expiresAt);
   };
   return {
-    grant: (scope, { period, ...wanted }) =>
+    grant: (scope: Scope, { period, ...wanted }: NewGrant): Promise<RoleGrant> =>
       transact(async (session) => {
         const { tenant, actor } = scope;
         if (actor.id === wanted.person) throw conflict(msg('role.selfGrant'));
@@ -75,7 +78,7 @@ export const grantRepository = (context: StoreContext): GrantRepository => {
         if (period) await setAuditPeriod(context, session, scope, { person, ...period, reason, expiresAt });
         return grant;
       }),
-    revoke: (scope, person, id, reason) =>
+    revoke: (scope: Scope, person: string, id: string, reason: string): Promise<RoleGrant | undefined> =>
       transact(async (session) => {
         const row = await rows.grants.findOne({ _id: `${scope.tenant}/${id}` }, { session });
         if (!row || row.person !== person) return undefined;
@@ -100,16 +103,25 @@ export const grantRepository = (context: StoreContext): GrantRepository => {
         }
         return grant;
       }),
-    holders: (tenant, at, customer) => roleHolders(rows, tenant, at, customer),
-    listedOwner: async (tenant, customer, person) =>
+    /**
+     * Who holds which role at that time, except people whose signing is suspended. With `customer`, only the vendor's
+     * staff and that customer's people.
+     */
+    holders: (tenant: string, at: number, customer?: string): Promise<RoleHolder[]> =>
+      roleHolders(rows, tenant, at, customer),
+    /** The person, if they are an owner who has yet to enrol, and the vendor lets owners do that themselves. */
+    listedOwner: async (tenant: string, customer: string, person: string): Promise<Person | undefined> =>
       (await listedOwners(rows, tenant, customer)).find(
         ({ id, deactivatedAt }) => id === person && !deactivatedAt,
       ),
-    async ofPerson({ tenant }, person) {
+    async ofPerson({ tenant }: Scope, person: string): Promise<RoleGrant[]> {
       return (await rows.grants.find({ tenant, person }).sort({ _id: 1 }).toArray()).map((r) => r.grant);
     },
-    async list({ tenant }) {
+    /** Of the whole tenant, those that are over included. */
+    async list({ tenant }: Scope): Promise<RoleGrant[]> {
       return (await rows.grants.find({ tenant }).sort({ _id: 1 }).toArray()).map((r) => r.grant);
     },
   };
 };
+
+export type GrantRepository = ReturnType<typeof grantRepository>;

@@ -3,7 +3,6 @@ import { rolesAt } from '@perennial/domain/people/roles';
 import type { StoreContext } from '../core/context.ts';
 import { listedOwners } from './listed-owners.ts';
 
-/** Implements `GrantRepository.holders`. */
 export const roleHolders = async (
   rows: StoreContext['rows'],
   tenant: string,

@@ -1,16 +1,17 @@
 import { randomBytes, randomUUID } from 'node:crypto';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { VendorContact } from '@perennial/domain/vendor/rules';
 import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
 import { notify } from '../delivery/notify.ts';
+import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { refuseErased } from '../erasure/refuse-erased.ts';
-import type { Delivery } from '../ports.ts';
 import { readContact } from '../vendor/contact.ts';
 import { noteAccountChange, storedPerson } from './account-changes.ts';
 import type { Link } from './link.ts';
 import { note } from './note.ts';
-import type { LinkMail, LinkRepository } from './port.ts';
+import type { LinkMail } from './port.ts';
 import { refuseDeactivated } from './refuse-deactivated.ts';
 import type { LinkRow } from './rows.ts';
 
@@ -44,12 +45,30 @@ const notifyOfLink = (
   });
 };
 
-export const linkRepository = ({ rows, transact, now }: StoreContext): LinkRepository => ({
+export const linkRepository = ({ rows, transact, now }: StoreContext) => ({
+  /**
+   * Queues the letter in the same transaction. Answers the link's secret this one time; only its SHA-256 is stored,
+   * and the letter holds it until it is sent.
+   */
   async create(
-    scope,
-    given,
-    { reason, mail, isShown, cancelEarlier, secret = randomBytes(32).toString('base64url') },
-  ) {
+    scope: Scope,
+    given: Pick<Link, 'person' | 'purpose' | 'email' | 'customer' | 'account' | 'expiresAt'>,
+    {
+      reason,
+      mail,
+      isShown,
+      cancelEarlier,
+      secret = randomBytes(32).toString('base64url'),
+    }: {
+      reason: string;
+      mail?: LinkMail;
+      secret?: string;
+      /** The caller gets to see the link, which is recorded as a security event. */
+      isShown?: boolean;
+      /** Cancels the person's unused links of the same purpose. */
+      cancelEarlier?: boolean;
+    },
+  ): Promise<{ secret: string; link: Link }> {
     const link: Link = {
       ...given,
       id: randomUUID(),
@@ -95,15 +114,18 @@ export const linkRepository = ({ rows, transact, now }: StoreContext): LinkRepos
     });
     return { secret, link };
   },
-  async invitations({ tenant }) {
+  /** The invitations that can still be accepted, oldest first. */
+  async invitations({ tenant }: Scope): Promise<Link[]> {
     const found = rows.links.find({ tenant, purpose: 'invitation', ...unusedAt(now()) });
     return (await found.toArray()).map(viewOfLink).sort((a, b) => a.createdAt - b.createdAt);
   },
-  async find(secret) {
+  /** By secret, used or not; whether it still holds is the caller's to judge. */
+  async find(secret: string): Promise<Link | undefined> {
     const row = await rows.links.findOne(bySecret(secret));
     return row ? viewOfLink(row) : undefined;
   },
-  use: (secret, requestId) => {
+  /** Once only: undefined where it was used before or is over. */
+  use: (secret: string, requestId: string): Promise<Link | undefined> => {
     const usedBy = randomUUID();
     return transact(async (session) => {
       const row = await rows.links.findOne(bySecret(secret), { session });
@@ -126,3 +148,5 @@ export const linkRepository = ({ rows, transact, now }: StoreContext): LinkRepos
     });
   },
 });
+
+export type LinkRepository = ReturnType<typeof linkRepository>;

@@ -1,5 +1,6 @@
 import { DomainError } from '@perennial/domain/errors';
 import { lockMs, maxFailures } from '@perennial/domain/people/sign-in';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Cause } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -7,7 +8,7 @@ import type { Session } from '../core/transaction.ts';
 import { refuseErased } from '../erasure/refuse-erased.ts';
 import { noteAccountChange } from './account-changes.ts';
 import { note } from './note.ts';
-import type { Login, LoginRepository } from './port.ts';
+import type { Login, SecretChange, SignInFailure } from './port.ts';
 import { notifyOfReset } from './reset-notice.ts';
 import type { LoginRow } from './rows.ts';
 
@@ -39,7 +40,7 @@ type Edit = {
   reason?: string;
 };
 
-export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRepository => {
+export const loginRepository = ({ rows, transact, now }: StoreContext) => {
   const edit = async (session: Session, row: LoginRow, { cause, action, set, unset = [], reason }: Edit) => {
     const rev = row.rev + 1;
     const changed: LoginRow = { ...row, ...set, rev };
@@ -75,7 +76,17 @@ export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRep
       row?.tenant === cause.tenant ? viewOf(row) : undefined,
     );
   return {
-    async attach(cause, { account, person, customer, email, signingSuspended }) {
+    /** @throws DomainError `identity.conflict` where the account or the address is taken. */
+    async attach(
+      cause: Cause,
+      {
+        account,
+        person,
+        customer,
+        email,
+        signingSuspended,
+      }: Pick<Login, 'account' | 'person' | 'customer' | 'email' | 'signingSuspended'>,
+    ): Promise<Login> {
       const row: LoginRow = {
         _id: account,
         tenant: cause.tenant,
@@ -104,21 +115,27 @@ export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRep
       });
       return viewOf(row);
     },
-    async byEmail(email) {
+    /** Whatever its tenant: who signs in names an address only. */
+    async byEmail(email: string): Promise<Login | undefined> {
       const row = await rows.logins.findOne({ email: email.toLowerCase() });
       return row ? viewOf(row) : undefined;
     },
-    async get(account) {
+    async get(account: string): Promise<Login | undefined> {
       const row = await rows.logins.findOne({ _id: account });
       return row ? viewOf(row) : undefined;
     },
-    async ofPerson(tenant, person) {
+    async ofPerson(tenant: string, person: string): Promise<Login[]> {
       return (await rows.logins.find({ tenant, person }).sort({ _id: 1 }).toArray()).map(viewOf);
     },
-    async list({ tenant }) {
+    async list({ tenant }: Scope): Promise<Login[]> {
       return (await rows.logins.find({ tenant }).sort({ _id: 1 }).toArray()).map(viewOf);
     },
-    async failed(account, why, requestId) {
+    /** Counts towards the lock, which the `maxFailures`th sets; each is an event, the lock one of its own. */
+    async failed(
+      account: string,
+      why: SignInFailure | 'wrong-code',
+      requestId: string,
+    ): Promise<Login | undefined> {
       const row = await change(account, (login) => {
         const failures =
           (login.lockedUntil !== undefined && login.lockedUntil <= now() ? 0 : login.failures) + 1;
@@ -133,7 +150,8 @@ export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRep
       });
       return row ? viewOf(row) : undefined;
     },
-    async succeeded(account) {
+    /** Signed in or signed with every factor: the count starts anew. */
+    async succeeded(account: string): Promise<void> {
       await change(account, (login) =>
         login.failures === 0 && login.lockedUntil === undefined
           ? undefined
@@ -145,15 +163,19 @@ export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRep
             },
       );
     },
-    async unlock(cause, account, reason) {
+    /** Ends a lockout early and clears the count of failures. */
+    async unlock(cause: Cause, account: string, reason: string): Promise<void> {
       await ofTenant(cause, account, (row) =>
         row.failures === 0 && row.lockedUntil === undefined
           ? undefined
           : { cause, action: 'login.unlocked', set: { failures: 0 }, unset: ['lockedUntil'], reason },
       );
     },
-    lastTotpStep: async (account) => (await rows.logins.findOne({ _id: account }))?.totpStep ?? 0,
-    async claimTotp(account, step, requestId) {
+    /** The step of the newest code that was used, or 0. */
+    lastTotpStep: async (account: string): Promise<number> =>
+      (await rows.logins.findOne({ _id: account }))?.totpStep ?? 0,
+    /** False where a code of this step or of a later one was used before. `step`: Unix time / 30 s. */
+    async claimTotp(account: string, step: number, requestId: string): Promise<boolean> {
       // Set anew at every run: the transaction may be repeated.
       let claimed = false;
       await change(account, (login) => {
@@ -164,7 +186,8 @@ export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRep
       });
       return claimed;
     },
-    async changed(cause, account, what, reason) {
+    /** Puts on record what was changed behind this port, at once afterwards: secrets live with the sign-in library. */
+    async changed(cause: Cause, account: string, what: SecretChange, reason?: string): Promise<void> {
       await ofTenant(cause, account, () => ({
         cause,
         action: `login.${what}`,
@@ -172,14 +195,15 @@ export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRep
         ...(reason === undefined ? {} : { reason }),
       }));
     },
-    suspendSigning: (cause, account, reason) =>
+    /** Ends the right to sign, until restored; undefined for another tenant's account. */
+    suspendSigning: (cause: Cause, account: string, reason: string): Promise<Login | undefined> =>
       ofTenant(cause, account, () => ({
         cause,
         action: 'login.signingSuspended',
         set: { signingSuspended: { since: now(), by: cause.actor.id, reason } },
         reason,
       })),
-    restoreSigning: (cause, account, reason) =>
+    restoreSigning: (cause: Cause, account: string, reason: string): Promise<Login | undefined> =>
       ofTenant(cause, account, (row) =>
         row.signingSuspended === undefined
           ? undefined
@@ -187,3 +211,5 @@ export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRep
       ),
   };
 };
+
+export type LoginRepository = ReturnType<typeof loginRepository>;

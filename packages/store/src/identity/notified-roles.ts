@@ -6,11 +6,11 @@ import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { registerKey } from '../register/references.ts';
 import { writeRow } from '../register/write-row.ts';
-import { grantRepository } from './grants.ts';
-import type { GrantRepository } from './port.ts';
+import { type GrantRepository, grantRepository } from './grants.ts';
+import type { NewGrant } from './port.ts';
 
 /** Grants and revokes, and changes the person's row in the same transaction. */
-export const notifiedRoles = (context: StoreContext): Pick<GrantRepository, 'grant' | 'revoke'> => {
+export const notifiedRoles = (context: StoreContext) => {
   const { rows, transact, now } = context;
   const grantsIn = (session: Session): GrantRepository =>
     grantRepository({ ...context, transact: (work) => work(session) });
@@ -32,13 +32,17 @@ export const notifiedRoles = (context: StoreContext): Pick<GrantRepository, 'gra
     await writeRow(rows, session, { next, old, by, at: now(), reason });
   };
   return {
-    grant: (scope, wanted) =>
+    /**
+     * @throws DomainError `identity.conflict`: an exclusive role stands against it, the course is missing, or the grant
+     * is for oneself. Ends no later than the training it stands on.
+     */
+    grant: (scope: Scope, wanted: NewGrant): Promise<RoleGrant> =>
       transact(async (session) => {
         const grant = await grantsIn(session).grant(scope, wanted);
         await follow(session, scope, grant, grant.reason);
         return grant;
       }),
-    revoke: (scope, person, id, reason) =>
+    revoke: (scope: Scope, person: string, id: string, reason: string): Promise<RoleGrant | undefined> =>
       transact(async (session) => {
         const grant = await grantsIn(session).revoke(scope, person, id, reason);
         if (grant) await follow(session, scope, grant, reason);

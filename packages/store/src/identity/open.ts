@@ -11,19 +11,19 @@ import { linkRepository } from './links.ts';
 import { loginRepository } from './logins.ts';
 import { notifiedRoles } from './notified-roles.ts';
 import { passkeyRepository } from './passkeys.ts';
-import type { IdentityStore } from './port.ts';
 import { providerRepository } from './providers.ts';
 import { sentCodeRepository } from './sent-codes.ts';
 import { sessionRepository } from './sessions.ts';
 import { trainingRepository } from './training.ts';
 
-export const identityStore = (context: StoreContext): IdentityStore => ({
+export const identityStore = (context: StoreContext) => ({
   vendors: guarded(vendorRepository(context)),
   logins: guarded(loginRepository(context)),
   sessions: guarded(sessionRepository(context)),
   clerks: guarded(clerkRepository(context)),
   sentCodes: guarded(sentCodeRepository(context)),
   grants: guarded(grantRepository(context)),
+  /** As in `grants`, but the person is also notified as the role, or no longer. */
   notifiedRoles: guarded(notifiedRoles(context)),
   activation: guarded(activationRepository(context)),
   accountChanges: accountChangesOf(context),

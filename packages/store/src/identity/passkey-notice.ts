@@ -1,5 +1,5 @@
 import { notify } from '../delivery/notify.ts';
-import type { Delivery } from '../ports.ts';
+import type { Delivery } from '../delivery/port.ts';
 import type { Passkey, PasskeyMail } from './port.ts';
 
 /** Notifies the owner, so that a change made with a stolen session is noticed. */

@@ -6,12 +6,12 @@ import type { Session } from '../core/transaction.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { note } from './note.ts';
 import { noticeOf } from './passkey-notice.ts';
-import type { Passkey, PasskeyMail, PasskeyRepository } from './port.ts';
+import type { Passkey, PasskeyMail } from './port.ts';
 import type { PasskeyRow } from './rows.ts';
 
 const viewOf = ({ _id, rev: _r, ...passkey }: PasskeyRow): Passkey => ({ id: _id, ...passkey });
 
-export const passkeyRepository = ({ rows, transact, now }: StoreContext): PasskeyRepository => {
+export const passkeyRepository = ({ rows, transact, now }: StoreContext) => {
   const noted = (
     session: Session,
     cause: Cause,
@@ -45,7 +45,12 @@ export const passkeyRepository = ({ rows, transact, now }: StoreContext): Passke
     return row && row.tenant === cause.tenant && row.account === account ? row : undefined;
   };
   return {
-    add: (cause, given, mail) =>
+    /** @throws DomainError `identity.conflict` where the credential is registered already. */
+    add: (
+      cause: Cause,
+      given: Omit<Passkey, 'tenant' | 'createdAt' | 'lastUsedAt'>,
+      mail: PasskeyMail,
+    ): Promise<Passkey> =>
       transact(async (session) => {
         const { id, ...rest } = given;
         if (await rows.passkeys.findOne({ _id: id }, { session }))
@@ -59,14 +64,21 @@ export const passkeyRepository = ({ rows, transact, now }: StoreContext): Passke
         await tell(session, 'passkeyAdded', row, mail);
         return viewOf(row);
       }),
-    async find(id) {
+    /** Whatever its tenant: who signs in shows a credential only. */
+    async find(id: string): Promise<Passkey | undefined> {
       const row = await rows.passkeys.findOne({ _id: id });
       return row ? viewOf(row) : undefined;
     },
-    async ofPerson(tenant, person) {
+    async ofPerson(tenant: string, person: string): Promise<Passkey[]> {
       return (await rows.passkeys.find({ tenant, person }).sort({ _id: 1 }).toArray()).map(viewOf);
     },
-    rename: (cause, account, id, { name, reason }) =>
+    /** Undefined for another account's. */
+    rename: (
+      cause: Cause,
+      account: string,
+      id: string,
+      { name, reason }: { name: string; reason: string },
+    ): Promise<Passkey | undefined> =>
       transact(async (session) => {
         const row = await ownOf(session, cause, account, id);
         if (!row) return undefined;
@@ -75,7 +87,16 @@ export const passkeyRepository = ({ rows, transact, now }: StoreContext): Passke
         await noted(session, cause, changed, { action: 'passkey.renamed', reason });
         return viewOf(changed);
       }),
-    remove: (cause, account, id, { reason, mail, needsAnother }) =>
+    /**
+     * Undefined for another account's. `needsAnother`: the account has no other second factor.
+     * @throws DomainError `identity.conflict` where it would be left without one.
+     */
+    remove: (
+      cause: Cause,
+      account: string,
+      id: string,
+      { reason, mail, needsAnother }: { reason: string; mail: PasskeyMail; needsAnother: boolean },
+    ): Promise<Passkey | undefined> =>
       transact(async (session) => {
         const row = await ownOf(session, cause, account, id);
         if (!row) return undefined;
@@ -100,7 +121,8 @@ export const passkeyRepository = ({ rows, transact, now }: StoreContext): Passke
         await tell(session, 'passkeyRemoved', removed, mail);
         return viewOf(removed);
       }),
-    used: (id, counter, requestId) =>
+    /** False, and a security event, where the counter is not ahead of the last one: there may be a copy. */
+    used: (id: string, counter: number, requestId: string): Promise<boolean> =>
       transact(async (session) => {
         const row = await rows.passkeys.findOne({ _id: id }, { session });
         if (!row) return false;
@@ -127,3 +149,5 @@ export const passkeyRepository = ({ rows, transact, now }: StoreContext): Passke
       }),
   };
 };
+
+export type PasskeyRepository = ReturnType<typeof passkeyRepository>;

@@ -1,9 +1,9 @@
 /** Identity providers of a tenant. Whoever changes one changes who can sign in: each change is looked at. */
 import type { Change } from '@perennial/domain/audit/rules';
 import type { IdentityProvider, ProviderDraft } from '@perennial/domain/people/provider';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import { note } from './note.ts';
-import type { IdentityProviderRepository } from './port.ts';
 
 const idOf = (tenant: string, name: string): string => `${tenant}.${name}`;
 
@@ -25,8 +25,12 @@ const changesOf = (before: IdentityProvider | undefined, after: IdentityProvider
     return JSON.stringify(old) === JSON.stringify(next) ? [] : [{ path: `/${field}`, old, new: next }];
   });
 
-export const providerRepository = ({ rows, transact, now }: StoreContext): IdentityProviderRepository => ({
-  put: (scope, { name, reason, ...draft }) =>
+export const providerRepository = ({ rows, transact, now }: StoreContext) => ({
+  /** A first one, or another in its place; the same again changes nothing. With an audit event and a security event. */
+  put: (
+    scope: Scope,
+    { name, reason, ...draft }: ProviderDraft & { name: string; reason: string },
+  ): Promise<IdentityProvider> =>
     transact(async (session) => {
       const { tenant, actor } = scope;
       const _id = idOf(tenant, name);
@@ -58,14 +62,16 @@ export const providerRepository = ({ rows, transact, now }: StoreContext): Ident
       });
       return provider;
     }),
-  async find(id) {
+  /** By its public id, whatever its tenant: who signs in names nothing else. */
+  async find(id: string): Promise<IdentityProvider | undefined> {
     return (await rows.identityProviders.findOne({ _id: id }))?.provider;
   },
-  async list({ tenant }) {
+  async list({ tenant }: Scope): Promise<IdentityProvider[]> {
     const found = await rows.identityProviders.find({ tenant }).sort({ _id: 1 }).toArray();
     return found.map(({ provider }) => provider);
   },
-  remove: (scope, name, reason) =>
+  /** What was there; undefined when there was nothing. Links stand, for a provider of the same issuer to come. */
+  remove: (scope: Scope, name: string, reason: string): Promise<IdentityProvider | undefined> =>
     transact(async (session) => {
       const _id = idOf(scope.tenant, name);
       const row = await rows.identityProviders.findOne({ _id }, { session });
@@ -85,3 +91,5 @@ export const providerRepository = ({ rows, transact, now }: StoreContext): Ident
       return provider;
     }),
 });
+
+export type IdentityProviderRepository = ReturnType<typeof providerRepository>;

@@ -9,7 +9,7 @@ import type { Session } from '../core/transaction.ts';
 import { notify } from '../delivery/notify.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { note } from './note.ts';
-import type { Cause, SentCodeRepository } from './port.ts';
+import type { Cause, PasskeyMail } from './port.ts';
 import type { LoginRow, SessionRow } from './rows.ts';
 
 const codeHash = (token: string, code: string): string => sha256(`${token}/${code}`);
@@ -28,7 +28,8 @@ const refuseTooSoon = (sentAt: readonly number[], at: number): void => {
   });
 };
 
-export const sentCodeRepository = ({ rows, transact, now }: StoreContext): SentCodeRepository => {
+/** Second-factor codes that are sent to the user. Each belongs to the session whose token requested it. */
+export const sentCodeRepository = ({ rows, transact, now }: StoreContext) => {
   /** Returns the session's login. */
   const updateSession = async (
     session: Session,
@@ -56,7 +57,12 @@ export const sentCodeRepository = ({ rows, transact, now }: StoreContext): SentC
   };
 
   return {
-    send: (cause, token, { email, wecom, name, locale }) =>
+    /** Replaces the session's earlier code. @throws DomainError `limit.rate` */
+    send: (
+      cause: Cause,
+      token: string,
+      { email, wecom, name, locale }: PasskeyMail & { wecom?: string | undefined },
+    ): Promise<void> =>
       transact(async (session) => {
         const at = now();
         const code = String(randomInt(1_000_000)).padStart(6, '0');
@@ -81,7 +87,8 @@ export const sentCodeRepository = ({ rows, transact, now }: StoreContext): SentC
         });
         await queueDeliveries(rows, session, deliveries);
       }),
-    claim: (cause, token, code) =>
+    /** True once, for the right code within its lifetime. */
+    claim: (cause: Cause, token: string, code: string): Promise<boolean> =>
       transact(async (session) => {
         const _id = sha256(token);
         const row = await rows.sessions.findOne({ _id }, { session });
@@ -93,10 +100,13 @@ export const sentCodeRepository = ({ rows, transact, now }: StoreContext): SentC
         await updateLogin(session, cause, login, 'login.codeUsed', {});
         return true;
       }),
-    accept: (cause, token) =>
+    /** Marks a new session as opened with a claimed code. */
+    accept: (cause: Cause, token: string): Promise<void> =>
       transact(async (session) => {
         const login = await updateSession(session, token, { byCode: true });
         await updateLogin(session, cause, login, 'login.signedInByCode', { usesCodes: true });
       }),
   };
 };
+
+export type SentCodeRepository = ReturnType<typeof sentCodeRepository>;

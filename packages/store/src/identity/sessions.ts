@@ -1,6 +1,7 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { isUnprivileged, rolesAt } from '@perennial/domain/people/roles';
 import { idleMs, sessionMs } from '@perennial/domain/people/sign-in';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { Cause } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
@@ -8,7 +9,7 @@ import { cached } from '../reference/cache.ts';
 import { isFeeHidden, readSettings } from '../vendor/read-settings.ts';
 import { clerkRepository } from './clerks.ts';
 import { note } from './note.ts';
-import type { KnownSession, SessionRepository } from './port.ts';
+import type { Clerk, KnownSession } from './port.ts';
 import type { SessionRow } from './rows.ts';
 
 /** Seen again within this, the row is not written again: idleness is then counted from a little earlier. */
@@ -30,7 +31,7 @@ const viewOf = (row: SessionRow): Omit<KnownSession, 'roles'> => {
   return { ...session, endsAt: Math.min(row.seenAt + timeoutMs, expiresAt) };
 };
 
-export const sessionRepository = (context: StoreContext): SessionRepository => {
+export const sessionRepository = (context: StoreContext) => {
   const { rows, transact, now } = context;
   const clerks = clerkRepository(context);
   const isLive = (row: SessionRow): boolean => row.revokedAt === undefined && now() < viewOf(row).endsAt;
@@ -69,7 +70,13 @@ export const sessionRepository = (context: StoreContext): SessionRepository => {
       roles,
     };
   };
-  const open: SessionRepository['open'] = async (cause, { token, ...given }) => {
+  const open = async (
+    cause: Cause,
+    {
+      token,
+      ...given
+    }: { token: string; person: string; account: string; enrolled: boolean; userAgent?: string },
+  ): Promise<void> => {
     const at = now();
     const row: SessionRow = {
       _id: sha256(token),
@@ -96,7 +103,8 @@ export const sessionRepository = (context: StoreContext): SessionRepository => {
   };
   return {
     open,
-    async openForClerk({ tenant, id, email }, requestId, userAgent) {
+    /** Returns the token of a session that has only the `customer` role, and lasts only while its holder is a clerk. */
+    async openForClerk({ tenant, id, email }: Clerk, requestId: string, userAgent?: string): Promise<string> {
       // The address is in the token, which the row's hash covers, so that no session row holds one.
       const token = `${randomBytes(32).toString('base64url')}~${Buffer.from(email).toString('base64url')}`;
       await open(
@@ -105,7 +113,8 @@ export const sessionRepository = (context: StoreContext): SessionRepository => {
       );
       return token;
     },
-    async find(token, isBackground = false) {
+    /** By token, whatever its tenant and even if it has ended. Counts as activity unless it is a background request. */
+    async find(token: string, isBackground = false): Promise<KnownSession | undefined> {
       const row = await rows.sessions.findOne({ _id: sha256(token) });
       if (!row) return undefined;
       const { tenant, person, account } = row;
@@ -143,22 +152,25 @@ export const sessionRepository = (context: StoreContext): SessionRepository => {
         roles,
       };
     },
-    async list({ tenant }, person) {
+    /** The person's own that have not ended. */
+    async list({ tenant }: Scope, person: string): Promise<Omit<KnownSession, 'roles'>[]> {
       const found = await rows.sessions.find({ tenant, person }).sort({ _id: 1 }).toArray();
       return found.filter(isLive).map(viewOf);
     },
-    async revoke(cause, person, id, reason) {
+    async revoke(cause: Cause, person: string, id: string, reason: string): Promise<boolean> {
       const found = await rows.sessions.find({ tenant: cause.tenant, person }).toArray();
       const row = found.find((one) => one.id === id);
       return row !== undefined && revokeRow(cause, row._id, reason);
     },
-    async end(token, requestId) {
+    /** By its own token: signing out. */
+    async end(token: string, requestId: string): Promise<void> {
       const row = await rows.sessions.findOne({ _id: sha256(token) });
       if (!row) return;
       const actor = { id: row.person, kind: 'person' } as const;
       await revokeRow({ tenant: row.tenant, actor, requestId }, row._id, 'signed out');
     },
-    async revokeAll(cause, account, reason, exceptId) {
+    /** Ends every session of an account but `exceptId`, and returns their number. */
+    async revokeAll(cause: Cause, account: string, reason: string, exceptId?: string): Promise<number> {
       const found = await rows.sessions.find({ tenant: cause.tenant, account }).toArray();
       const ending = found.filter((row) => isLive(row) && row.id !== exceptId);
       const done = await Promise.all(ending.map((row) => revokeRow(cause, row._id, reason)));
@@ -166,3 +178,5 @@ export const sessionRepository = (context: StoreContext): SessionRepository => {
     },
   };
 };
+
+export type SessionRepository = ReturnType<typeof sessionRepository>;

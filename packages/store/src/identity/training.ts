@@ -5,9 +5,8 @@ import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { changesOf } from '../register/changes-of.ts';
 import { note } from './note.ts';
-import type { TrainingRepository } from './port.ts';
 
-export const trainingRepository = ({ rows, transact, now }: StoreContext): TrainingRepository => {
+export const trainingRepository = ({ rows, transact, now }: StoreContext) => {
   const insert = async (session: Session, scope: Scope, record: TrainingRecord): Promise<TrainingRecord> => {
     const { tenant } = scope;
     const { id, person, course } = record;
@@ -28,21 +27,38 @@ export const trainingRepository = ({ rows, transact, now }: StoreContext): Train
   const recordsOf = async (filter: object): Promise<TrainingRecord[]> =>
     (await rows.training.find(filter).sort({ _id: 1 }).toArray()).map(({ record }) => record);
   return {
-    add(scope, { id = randomUUID(), ...given }, session) {
+    /** With an `id` that is taken, returns that record. With a `session`, joins its transaction. */
+    add(
+      scope: Scope,
+      { id = randomUUID(), ...given }: Omit<TrainingRecord, 'id'> & { id?: string },
+      session?: Session,
+    ): Promise<TrainingRecord> {
       // MongoDB would store an undefined member as null.
       const record: TrainingRecord = JSON.parse(JSON.stringify({ ...given, id }));
       return session ? insert(session, scope, record) : transact((own) => insert(own, scope, record));
     },
-    get: async ({ tenant }, id) => (await rows.training.findOne({ _id: `${tenant}/${id}` }))?.record,
-    list: ({ tenant }, person) =>
+    get: async ({ tenant }: Scope, id: string): Promise<TrainingRecord | undefined> =>
+      (await rows.training.findOne({ _id: `${tenant}/${id}` }))?.record,
+    /** The courses of one person, or of the whole tenant. */
+    list: ({ tenant }: Scope, person?: string): Promise<TrainingRecord[]> =>
       recordsOf({ tenant, ...(person !== undefined && { person }), 'record.method': { $ne: 'reading' } }),
-    find: ({ tenant }, { people, course }) =>
+    /** Courses and confirmed readings. */
+    find: (
+      { tenant }: Scope,
+      { people, course }: { people?: string[] | undefined; course?: string | undefined },
+    ): Promise<TrainingRecord[]> =>
       recordsOf({
         tenant,
         ...(people && { person: { $in: people } }),
         ...(course !== undefined && { 'record.course': course }),
       }),
-    amend: (scope, id, action, fieldsOf) =>
+    /** Adds what follows a training. `fieldsOf` returns undefined to change nothing. */
+    amend: (
+      scope: Scope,
+      id: string,
+      action: string,
+      fieldsOf: (old: TrainingRecord) => Pick<TrainingRecord, 'effect' | 'confirmedAt' | 'key'> | undefined,
+    ): Promise<TrainingRecord | undefined> =>
       transact(async (session) => {
         const _id = `${scope.tenant}/${id}`;
         const old = (await rows.training.findOne({ _id }, { session }))?.record;
@@ -56,3 +72,5 @@ export const trainingRepository = ({ rows, transact, now }: StoreContext): Train
       }),
   };
 };
+
+export type TrainingRepository = ReturnType<typeof trainingRepository>;

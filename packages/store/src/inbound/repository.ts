@@ -1,15 +1,21 @@
 /** The queue of inbound messages. */
 
 import { hourMs } from '@perennial/domain/calendar/dates';
-import { type InboundDraft, type InboundMessage, inboundLimits } from '@perennial/domain/inbound/rules';
+import {
+  type InboundDraft,
+  type InboundMessage,
+  type InboundOutcome,
+  inboundLimits,
+} from '@perennial/domain/inbound/rules';
 import type { StoreContext } from '../core/context.ts';
 import { leaseRows } from '../core/queue.ts';
 import { textUpdate } from '../core/text-update.ts';
 import type { Session } from '../core/transaction.ts';
+import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { deliveryOf } from '../delivery/row.ts';
 import { queueForIndex } from '../search/queue.ts';
-import type { InboundRepository } from './port.ts';
+import type { InboundResult, MailHead } from './port.ts';
 import { bounded, expiry, externalKeyOf, leaseMs, newRow, rowId, senderKeyOf } from './row.ts';
 import { triageInbox } from './triage.ts';
 
@@ -17,7 +23,7 @@ const latestMails = 50;
 
 const unhandled = { state: { $ne: 'done' }, 'message.adoption': { $exists: false } } as const;
 
-export const inboundRepository = (context: StoreContext): InboundRepository => {
+export const inboundRepository = (context: StoreContext) => {
   const { rows, transact, now } = context;
   const insert = async (
     session: Session,
@@ -32,7 +38,15 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
   };
   return {
     ...triageInbox(context),
-    accept: (tenant, drafts, cursor) =>
+    /**
+     * Stores the new ones of the messages, and the channel's cursor, in one transaction. Acknowledge them to the sender
+     * afterwards. Returns them all in order, a repeat as it was first stored. Intake processes them within a poll interval.
+     */
+    accept: (
+      tenant: string,
+      drafts: readonly InboundDraft[],
+      cursor?: { source: string; value: string },
+    ): Promise<InboundMessage[]> =>
       transact(async (session) => {
         const messages: InboundMessage[] = [];
         // Due within the last millisecond and in sequence, so that they are leased in this order.
@@ -46,8 +60,11 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
           );
         return messages;
       }),
-    acceptLeased: (tenant, draft) => transact((session) => insert(session, tenant, draft, now() + leaseMs)),
-    defer: (tenant, draft, dueAt) =>
+    /** As `accept`, but leased to the caller, who processes it at once. */
+    acceptLeased: (tenant: string, draft: InboundDraft): Promise<InboundMessage> =>
+      transact((session) => insert(session, tenant, draft, now() + leaseMs)),
+    /** Stores a message to be processed at `dueAt`. A repeat postpones it and replaces its content, until an agent has handled it. */
+    defer: (tenant: string, draft: InboundDraft, dueAt: number): Promise<InboundMessage> =>
       transact(async (session) => {
         const stored = await insert(session, tenant, draft, dueAt);
         const { _id, message } = newRow(tenant, draft, now(), dueAt);
@@ -56,7 +73,8 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
         return stored;
       }),
 
-    async withdraw(message) {
+    /** Deletes a deferred message, unless an agent has handled it or somebody was paged for it. */
+    async withdraw(message: InboundMessage): Promise<void> {
       await rows.inbound.deleteOne({
         _id: rowId(message),
         ...unhandled,
@@ -64,16 +82,24 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
       });
     },
 
-    find: async (tenant, draft) =>
+    /** The stored message of which this one would be a repeat. */
+    find: async (tenant: string, draft: InboundDraft): Promise<InboundMessage | undefined> =>
       (await rows.inbound.findOne({ _id: newRow(tenant, draft, 0, 0)._id }))?.message,
-    lease: (limit) => leaseRows(rows.inbound, now(), leaseMs, limit),
-    async retry(message, dueAt) {
+    /** Messages that wait to be processed, of every vendor, oldest first. */
+    lease: (limit: number): Promise<{ message: InboundMessage; attempts: number }[]> =>
+      leaseRows(rows.inbound, now(), leaseMs, limit),
+    async retry(message: InboundMessage, dueAt: number): Promise<void> {
       await rows.inbound.updateOne(
         { _id: rowId(message), state: 'queued' },
         { $set: { dueAt }, $inc: { attempts: 1 } },
       );
     },
-    finish: (message, result, answers = []) =>
+    /** Stores the outcome with the answers to send. Changes nothing if another process was faster. */
+    finish: (
+      message: InboundMessage,
+      result: InboundResult,
+      answers: readonly Delivery[] = [],
+    ): Promise<InboundMessage> =>
       transact(async (session) => {
         const _id = rowId(message);
         const done = { ...message, ...result };
@@ -99,14 +125,19 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
         if (quoted && ticket) await queueForIndex(rows, session, [{ tenant, kind: 'ticket', no: ticket }]);
         return done;
       }),
-    async ticketOf({ tenant, channel }, externalIds) {
+    /** The ticket of the first of these earlier messages that has one. */
+    async ticketOf(
+      { tenant, channel }: InboundMessage,
+      externalIds: readonly string[],
+    ): Promise<string | undefined> {
       const keys = externalIds.map((id) => externalKeyOf(channel, id));
       if (keys.length === 0) return undefined;
       const filter = { tenant, 'externalKey': { $in: keys }, 'message.ticket': { $exists: true } };
       const found = await rows.inbound.find(filter).limit(100).toArray();
       return keys.flatMap((key) => found.filter((row) => row.externalKey === key))[0]?.message.ticket;
     },
-    async mailsOf(tenant, ticket) {
+    /** The first and the latest mails that reached a ticket, oldest first. */
+    async mailsOf(tenant: string, ticket: string): Promise<MailHead[]> {
       const read = (order: 1 | -1, limit: number) =>
         rows.inbound
           .find(
@@ -125,18 +156,21 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
       const first = latest.length < latestMails ? [] : await read(1, 1);
       return [...first, ...latest].map((row) => row.message);
     },
-    countRecent: (message, outcome, withinMs) =>
+    /** The same sender's messages with this outcome in the time before the message arrived. */
+    countRecent: (message: InboundMessage, outcome: InboundOutcome, withinMs: number): Promise<number> =>
       rows.inbound.countDocuments({
         'tenant': message.tenant,
         'senderKey': senderKeyOf(message),
         'message.outcome': outcome,
         'message.receivedAt': { $gt: message.receivedAt - withinMs, $lte: message.receivedAt },
       }),
-    async pagedOn(tenant, ticket) {
+    /** The messages on a ticket about which somebody was paged. */
+    async pagedOn(tenant: string, ticket: string): Promise<InboundMessage[]> {
       const filter = { tenant, 'message.ticket': ticket, 'message.pagedAt': { $exists: true } };
       return (await rows.inbound.find(filter).toArray()).map(({ message }) => message);
     },
-    claimPage: (message) =>
+    /** Reserves one of the hour's pages for unverified emergencies. Returns false if none is left. */
+    claimPage: (message: InboundMessage): Promise<boolean> =>
       transact(async (session) => {
         const { tenant } = message;
         // Concurrent claims conflict on this row, so that they cannot pass the limit together.
@@ -160,7 +194,8 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
         );
         return true;
       }),
-    async bounced(tenant, _id, error) {
+    /** Marks a sent delivery as failed, and returns it. */
+    async bounced(tenant: string, _id: string, error: string): Promise<Delivery | undefined> {
       const { $set, $unset } = textUpdate('lastError', { message: error });
       const filter = { _id, tenant, state: { $ne: 'parked' as const } };
       await rows.deliveries.updateOne(filter, { $set: { state: 'parked', ...$set }, $unset });

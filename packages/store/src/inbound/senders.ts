@@ -21,16 +21,6 @@ export type Known = {
   isFormerStaff?: true;
 };
 
-export interface SenderRepository {
-  find(tenant: string, channel: InboundChannel, address: string): Promise<Known>;
-  /** A newcomer at each customer that lists the address's domain. They read only their own tickets. */
-  byDomain(tenant: string, from: Claim): Promise<Sender[]>;
-  /** Later messages from the address are taken as this sender's. */
-  link(scope: Scope, channel: InboundChannel, address: string, sender: Sender): Promise<void>;
-  links(scope: Scope): Promise<SenderLink[]>;
-  unlink(scope: Scope, id: string, reason: string): Promise<SenderLink | undefined>;
-}
-
 type Contact = {
   name: string;
   email?: string | undefined;
@@ -115,7 +105,7 @@ export const listedSenders = async (
   return { senders, isStaff: staff !== undefined, staff, ...(isFormerStaff && { isFormerStaff }) };
 };
 
-export const senderRepository = ({ rows, transact, now }: StoreContext): SenderRepository => {
+export const senderRepository = ({ rows, transact, now }: StoreContext) => {
   const linked = async (tenant: string, id: string): Promise<Sender[]> => {
     const row = await cached(rows, tenant, `senderLinks/${id}`, () =>
       rows.senderLinks.findOne({ _id: `${tenant}/${id}` }),
@@ -138,7 +128,7 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
       changes: [{ path: '/customer', old: null, new: link.sender.customer }],
     });
   return {
-    async find(tenant, channel, address) {
+    async find(tenant: string, channel: InboundChannel, address: string): Promise<Known> {
       const key = addressKey(channel, address);
       if (key === '' || channel === 'chatbot' || channel === 'self-diagnosis' || channel === 'portal')
         return { senders: [], isStaff: false };
@@ -149,7 +139,8 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
       if (known.isStaff || channel !== 'phone') return known;
       return listedSenders(rows, tenant, channel, key, (entry) => listsPhone(entry, address));
     },
-    async byDomain(tenant, { address, name = address }) {
+    /** A newcomer at each customer that lists the address's domain. They read only their own tickets. */
+    async byDomain(tenant: string, { address, name = address }: Claim): Promise<Sender[]> {
       const email = addressKey('email', address);
       const filter = { tenant, register: 'customers', 'row.mailDomains': mailDomainOf(email) };
       const customers = await rows.registers.find(filter).toArray();
@@ -158,7 +149,8 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
       if (customers.length === 0 || (await rows.registers.findOne(former))) return [];
       return customers.map(({ id }) => ({ customer: id, name, email, sites: [] }));
     },
-    link: (scope, channel, address, sender) =>
+    /** Later messages from the address are taken as this sender's. */
+    link: (scope: Scope, channel: InboundChannel, address: string, sender: Sender): Promise<void> =>
       transact(async (session) => {
         const { tenant } = scope;
         const link = { id: linkId(channel, address), channel, address, sender, createdAt: now() };
@@ -169,11 +161,11 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
         );
         await appendAudit(rows, session, [audited(scope, 'sender.linked', link)]);
       }),
-    links: async ({ tenant }) =>
+    links: async ({ tenant }: Scope): Promise<SenderLink[]> =>
       (await rows.senderLinks.find({ tenant }).sort({ 'link.createdAt': -1 }).toArray()).map(
         (row) => row.link,
       ),
-    unlink: (scope, id, reason) =>
+    unlink: (scope: Scope, id: string, reason: string): Promise<SenderLink | undefined> =>
       transact(async (session) => {
         const row = await rows.senderLinks.findOne({ _id: `${scope.tenant}/${id}` }, { session });
         if (!row) return undefined;

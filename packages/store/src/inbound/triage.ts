@@ -1,20 +1,17 @@
 /** The triage inbox, and the log of all inbound messages. Both are for the vendor's staff only. */
 import { DomainError } from '@perennial/domain/errors';
-import type { InboundMessage } from '@perennial/domain/inbound/rules';
+import type { Adoption, InboundMessage } from '@perennial/domain/inbound/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { type Entry, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { pageOf, pairCursor } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
+import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
-import type { InboundRepository } from './port.ts';
+import type { InboundFilter } from './port.ts';
 import { expiry, leaseMs, rowId, senderKeyOf } from './row.ts';
-
-type TriageInbox = Pick<
-  InboundRepository,
-  'get' | 'list' | 'summary' | 'adopt' | 'dismiss' | 'requeueUnknown' | 'overdue' | 'reminded'
->;
 
 const maxDismissed = 1_000;
 
@@ -24,7 +21,7 @@ const handledError = ({ ticket }: InboundMessage): DomainError =>
     ticket ? msg('inbound.handledAs', { no: ticket }) : msg('inbound.handled'),
   );
 
-export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox => {
+export const triageInbox = ({ rows, transact, now }: StoreContext) => {
   const byId = ({ tenant, customer }: Scope, id: string) => ({
     _id: customer === undefined ? `${tenant}/${id}` : '',
   });
@@ -36,8 +33,13 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
     return triage ? { ...message, triage: { ...triage, handled: by } } : message;
   };
   return {
-    get: async (scope, id) => (await rows.inbound.findOne(byId(scope, id)))?.message,
-    async list({ tenant, customer }, { outcome, channel, ticket, limit, cursor }) {
+    get: async (scope: Scope, id: string): Promise<InboundMessage | undefined> =>
+      (await rows.inbound.findOne(byId(scope, id)))?.message,
+    /** The triage inbox oldest first, any other list newest first. */
+    async list(
+      { tenant, customer }: Scope,
+      { outcome, channel, ticket, limit, cursor }: InboundFilter,
+    ): Promise<Page<InboundMessage>> {
       if (customer !== undefined) return { items: [] };
       const [order, beyond] = outcome === 'triage' ? ([1, '$gt'] as const) : ([-1, '$lt'] as const);
       const after = pairCursor(cursor);
@@ -64,11 +66,15 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
         (row) => [row.message.receivedAt, row._id],
       );
     },
-    summary: async ({ tenant }) => ({
+    summary: async ({ tenant }: Scope): Promise<{ waiting: number; overdue: number }> => ({
       waiting: await rows.inbound.countDocuments({ state: 'triage', tenant }),
       overdue: await rows.inbound.countDocuments({ state: 'triage', tenant, dueAt: { $lte: now() } }),
     }),
-    adopt: (scope, id, adoption) =>
+    /**
+     * Queues a message again with an agent's decision, leased to the caller.
+     * @throws DomainError `inbound.handled` unless it waits in triage or was set aside.
+     */
+    adopt: (scope: Scope, id: string, adoption: Adoption): Promise<InboundMessage | undefined> =>
       transact(async (session) => {
         const row = await rows.inbound.findOne(byId(scope, id), { session });
         if (!row) return undefined;
@@ -87,7 +93,15 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
         await appendAudit(rows, session, [audited(scope, 'inbound.adopted', message)]);
         return message;
       }),
-    dismiss: (scope, id, { reason, sameSender }) =>
+    /**
+     * Takes it out of the triage inbox; with `sameSender`, also the sender's other waiting messages. Returns them.
+     * A possible outage stays on its ticket.
+     */
+    dismiss: (
+      scope: Scope,
+      id: string,
+      { reason, sameSender }: { reason: string; sameSender: boolean },
+    ): Promise<InboundMessage[]> =>
       transact(async (session) => {
         const row = await rows.inbound.findOne(byId(scope, id), { session });
         if (!row) return [];
@@ -123,7 +137,8 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
         );
         return messages;
       }),
-    async requeueUnknown(message) {
+    /** Queues the sender's other messages again that wait only because nobody knew the sender. */
+    async requeueUnknown(message: InboundMessage): Promise<void> {
       // A message that paged somebody stays with them.
       await rows.inbound.updateMany(
         {
@@ -139,7 +154,8 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
         ],
       );
     },
-    async overdue(limit) {
+    /** Overdue messages of every vendor that nobody was reminded of. */
+    async overdue(limit: number): Promise<InboundMessage[]> {
       const filter = {
         'state': 'triage',
         'dueAt': { $lte: now() },
@@ -147,7 +163,7 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
       } as const;
       return (await rows.inbound.find(filter).limit(limit).toArray()).map((row) => row.message);
     },
-    reminded: (messages, reminders) =>
+    reminded: (messages: readonly InboundMessage[], reminders: readonly Delivery[]): Promise<void> =>
       transact(async (session) => {
         const filter = { _id: { $in: messages.map(rowId) } };
         await rows.inbound.updateMany(filter, { $set: { 'message.triage.remindedAt': now() } }, { session });

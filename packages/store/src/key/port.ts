@@ -1,4 +1,4 @@
-import type { Role, Scope } from '@perennial/domain/scope/rules';
+import type { Role } from '@perennial/domain/scope/rules';
 
 export type ApiKey = {
   id: string;
@@ -31,23 +31,3 @@ export type ApiKey = {
 export type KeyDraft = Omit<ApiKey, 'id' | 'tenant' | 'prefix' | 'createdBy' | 'createdAt' | 'revokedAt'>;
 
 export type NewKey = { secret: string; key: ApiKey };
-
-export interface ApiKeyRepository {
-  /**
-   * Returns the secret (`pk_` + 256 bit, base64url) this one time; only its SHA-256 is stored. Random unless `secret` is given.
-   * `period` gives an auditor's key its audit grant.
-   */
-  create(scope: Scope, key: KeyDraft & Pick<Scope, 'period'>, secret?: string): Promise<NewKey>;
-  /**
-   * Revokes the key, and creates one with the same rights and expiry, whose creator is the caller. An owner's
-   * authorisation does not carry over. @throws DomainError `identity.conflict` unless the key is active.
-   */
-  rotate(scope: Scope, id: string, reason: string): Promise<NewKey>;
-  /** By secret, whatever its tenant; expiry and revocation are the caller's to judge. */
-  find(secret: string): Promise<(ApiKey & Pick<Scope, 'isFeeHidden'>) | undefined>;
-  list(scope: Scope): Promise<ApiKey[]>;
-  /** Undefined unless the key is one of the scope's customer, and is not revoked. */
-  authorise(scope: Scope, id: string, isAuthorised: boolean, reason: string): Promise<ApiKey | undefined>;
-  /** Undefined when there is none; revoking again changes nothing. */
-  revoke(scope: Scope, id: string, reason: string): Promise<ApiKey | undefined>;
-}

@@ -14,11 +14,11 @@ import { cached } from '../reference/cache.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
 import { isFeeHidden } from '../vendor/read-settings.ts';
 import { creatorsOf } from './creators.ts';
-import type { ApiKey, ApiKeyRepository, KeyDraft, NewKey } from './port.ts';
+import type { ApiKey, KeyDraft, NewKey } from './port.ts';
 
 const randomSecret = (): string => `pk_${randomBytes(32).toString('base64url')}`;
 
-export const keyRepository = (context: StoreContext): ApiKeyRepository => {
+export const keyRepository = (context: StoreContext) => {
   const { rows, transact, now } = context;
   const byHash = rowsById((ids) => rows.keys.find({ _id: { $in: ids } }).toArray());
   const tenantsByHash = new LRUCache<string, string>({ max: 10_000 });
@@ -76,14 +76,26 @@ export const keyRepository = (context: StoreContext): ApiKeyRepository => {
     return key;
   };
   return {
-    create: (scope, { period, ...draft }, secret = randomSecret()) =>
+    /**
+     * Returns the secret (`pk_` + 256 bit, base64url) this one time; only its SHA-256 is stored. Random unless `secret` is given.
+     * `period` gives an auditor's key its audit grant.
+     */
+    create: (
+      scope: Scope,
+      { period, ...draft }: KeyDraft & Pick<Scope, 'period'>,
+      secret: string = randomSecret(),
+    ): Promise<NewKey> =>
       transact(async (session) => {
         const created = await insert(session, scope, draft, secret);
         const { id, person = id, name: reason, expiresAt } = created.key;
         if (period) await setAuditPeriod(context, session, scope, { person, ...period, reason, expiresAt });
         return created;
       }),
-    rotate: (scope, id, reason) =>
+    /**
+     * Revokes the key, and creates one with the same rights and expiry, whose creator is the caller. An owner's
+     * authorisation does not carry over. @throws DomainError `identity.conflict` unless the key is active.
+     */
+    rotate: (scope: Scope, id: string, reason: string): Promise<NewKey> =>
       transact(async (session) => {
         const old = (await rowOf(session, scope.tenant, id))?.key;
         if (!old || old.revokedAt !== undefined || old.expiresAt <= now())
@@ -102,14 +114,21 @@ export const keyRepository = (context: StoreContext): ApiKeyRepository => {
         await moveAuditGrants(context, session, scope, { from: id, to: created.key.id, reason });
         return created;
       }),
-    async find(secret) {
+    /** By secret, whatever its tenant; expiry and revocation are the caller's to judge. */
+    async find(secret: string): Promise<(ApiKey & Pick<Scope, 'isFeeHidden'>) | undefined> {
       const key = await findByHash(sha256(secret));
       return key && (await isFeeHidden(rows, key.tenant, [key.role])) ? { ...key, isFeeHidden: true } : key;
     },
-    async list({ tenant }) {
+    async list({ tenant }: Scope): Promise<ApiKey[]> {
       return (await rows.keys.find({ tenant }).sort({ _id: 1 }).toArray()).map((r) => r.key);
     },
-    authorise: (scope, id, isAuthorised, reason) =>
+    /** Undefined unless the key is one of the scope's customer, and is not revoked. */
+    authorise: (
+      scope: Scope,
+      id: string,
+      isAuthorised: boolean,
+      reason: string,
+    ): Promise<ApiKey | undefined> =>
       transact(async (session) => {
         const { tenant, customer = '', actor } = scope;
         const row = await rows.keys.findOne({ tenant, 'key.id': id, 'key.customer': customer }, { session });
@@ -121,6 +140,8 @@ export const keyRepository = (context: StoreContext): ApiKeyRepository => {
         await note(session, scope, key, isAuthorised ? 'key.authorised' : 'key.deauthorised', reason);
         return key;
       }),
-    revoke: (scope, id, reason) => transact((session) => revoke(session, scope, id, reason)),
+    /** Undefined when there is none; revoking again changes nothing. */
+    revoke: (scope: Scope, id: string, reason: string): Promise<ApiKey | undefined> =>
+      transact((session) => revoke(session, scope, id, reason)),
   };
 };

@@ -4,8 +4,9 @@ import type { StoreContext } from '../core/context.ts';
 import { failRow } from '../core/queue.ts';
 import { jobOfRow } from '../job/row.ts';
 import { setJobDue, syncJob } from '../job/write.ts';
-import type { MigrationRepository, TicketRepository } from '../ports.ts';
-import type { IssueTask, MigrationIssueRepository } from './port.ts';
+import type { MigrationRepository } from '../migration/repository.ts';
+import type { TicketRepository } from '../ticket/repository.ts';
+import type { IssueTask } from './port.ts';
 import type { IssueRow } from './row.ts';
 
 type Deps = { migrations: Pick<MigrationRepository, 'get'>; tickets: Pick<TicketRepository, 'get'> };
@@ -15,20 +16,19 @@ const taskOf = ({ _id: id, state: _, dueAt: __, error: ___, ...row }: IssueRow):
   ...row,
 });
 
-export const migrationIssueRepository = (
-  { rows, transact }: StoreContext,
-  { migrations, tickets }: Deps,
-): MigrationIssueRepository => {
+export const migrationIssueRepository = ({ rows, transact }: StoreContext, { migrations, tickets }: Deps) => {
   const shown = async (scope: Scope, no: string): Promise<Pick<ReportIssue, 'title' | 'state'>> => {
     const found = await tickets.get(scope, no);
     return { title: found?.record.title ?? '', state: found?.record.state ?? '' };
   };
   return {
-    async pending(id) {
+    /** Undefined if the issue is absent or its ticket is up to date. */
+    async pending(id: string): Promise<IssueTask | undefined> {
       const row = await rows.migrationIssues.findOne({ _id: id, state: 'queued' });
       return row ? taskOf(row) : undefined;
     },
-    done: (task, ticket) =>
+    /** Marks the ticket as up to date with this task. Later changes form a new task. */
+    done: (task: IssueTask, ticket: string | undefined): Promise<void> =>
       transact(async (session) => {
         const _id = task.id;
         const row = await rows.migrationIssues.findOne({ _id }, { session });
@@ -43,11 +43,14 @@ export const migrationIssueRepository = (
         await rows.migrationIssues.replaceOne({ _id }, next, { session });
         await syncJob(rows, session, 'migration-issue', jobOfRow(row), next);
       }),
-    async failed({ id, tenant }, error, retryAt) {
+    async failed({ id, tenant }: IssueTask, error: string, retryAt: number): Promise<void> {
       await failRow(rows.migrationIssues, id, { error, retryAt, park: false });
       await setJobDue(rows, 'migration-issue', jobOfRow({ _id: id, tenant }), retryAt);
     },
-    async list(scope, no) {
+    /**
+     * A run's issues, including manually linked tickets. If a ticket is not open yet, `state` has the error.
+     */
+    async list(scope: Scope, no: string): Promise<ReportIssue[]> {
       const run = await migrations.get(scope, no);
       if (!run) return [];
       const found = await rows.migrationIssues.find({ tenant: run.tenant, no }).sort({ _id: 1 }).toArray();
@@ -70,3 +73,5 @@ export const migrationIssueRepository = (
     },
   };
 };
+
+export type MigrationIssueRepository = ReturnType<typeof migrationIssueRepository>;

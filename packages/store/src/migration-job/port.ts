@@ -1,6 +1,6 @@
 import type { JobAnswer } from '@perennial/domain/migration/job/answer';
-import type { JobKind, JobQuestion } from '@perennial/domain/migration/job/rules';
-import type { Actor, Scope } from '@perennial/domain/scope/rules';
+import type { JobQuestion } from '@perennial/domain/migration/job/rules';
+import type { Actor } from '@perennial/domain/scope/rules';
 
 export type JobDraft = {
   id: string;
@@ -22,14 +22,3 @@ export type StoredJob = {
   question: JobQuestion;
   answer?: JobAnswer;
 };
-
-/** Worker requests and their results, encrypted with the master key and deleted after a day. */
-export interface MigrationJobRepository {
-  put(scope: Scope, draft: JobDraft): Promise<JobPut>;
-  /** Returns the result, if ready, and only to the actor who made the request. */
-  answerOf<K extends JobKind>(scope: Scope, kind: K, id: string): Promise<JobAnswer<K> | undefined>;
-  /** Scope-free, for the worker. */
-  read(tenant: string, id: string): Promise<StoredJob | undefined>;
-  /** Only the first result is stored. */
-  answer(tenant: string, id: string, answer: JobAnswer): Promise<void>;
-}

@@ -1,12 +1,13 @@
 import type { JobAnswer } from '@perennial/domain/migration/job/answer';
 import type { JobKind, JobQuestion } from '@perennial/domain/migration/job/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { masterKeyNeeded } from '../secret/key-ring.ts';
 import type { Wrapper } from '../secret/wrap.ts';
-import type { JobDraft, MigrationJobRepository } from './port.ts';
+import type { JobDraft, JobPut, StoredJob } from './port.ts';
 import { type JobRow, jobKey, jobRetentionMs } from './row.ts';
 
 /** The audit entry has only a hash of the encrypted request and result, which is therefore salted. */
@@ -31,10 +32,11 @@ const entryOf = (
   ...more,
 });
 
+/** Worker requests and their results, encrypted with the master key and deleted after a day. */
 export const migrationJobRepository = (
   { rows, transact, now }: StoreContext,
   wrapper: Wrapper | undefined,
-): MigrationJobRepository => {
+) => {
   const bindingOf = (row: Pick<JobRow, '_id' | 'tenant'>, what: 'question' | 'answer') =>
     ({ purpose: 'migration-job', tenant: row.tenant, id: `${row._id}/${what}` }) as const;
   const seal = (row: Pick<JobRow, '_id' | 'tenant'>, what: 'question' | 'answer', value: object): string =>
@@ -47,7 +49,7 @@ export const migrationJobRepository = (
     row.answer === undefined ? {} : { answer: open(row, 'answer', row.answer) };
   const find = (tenant: string, id: string) => rows.migrationJobs.findOne({ _id: jobKey(tenant, id) });
   return {
-    put: (scope, { id, question, no, customer, reason }: JobDraft) =>
+    put: (scope: Scope, { id, question, no, customer, reason }: JobDraft): Promise<JobPut> =>
       transact(async (session) => {
         const { tenant, actor, requestId } = scope;
         const _id = jobKey(tenant, id);
@@ -83,13 +85,19 @@ export const migrationJobRepository = (
         ]);
         return 'created';
       }),
-    async answerOf({ tenant, actor }, kind, id) {
+    /** Returns the result, if ready, and only to the actor who made the request. */
+    async answerOf<K extends JobKind>(
+      { tenant, actor }: Scope,
+      kind: K,
+      id: string,
+    ): Promise<JobAnswer<K> | undefined> {
       const row = await find(tenant, id);
       return row && row.kind === kind && row.by.id === actor.id
         ? answerOf<typeof kind>(row).answer
         : undefined;
     },
-    async read(tenant, id) {
+    /** Scope-free, for the worker. */
+    async read(tenant: string, id: string): Promise<StoredJob | undefined> {
       const row = await find(tenant, id);
       if (!row) return undefined;
       const { by, no } = row;
@@ -102,7 +110,8 @@ export const migrationJobRepository = (
         ...answerOf(row),
       };
     },
-    answer: (tenant, id, answer) =>
+    /** Only the first result is stored. */
+    answer: (tenant: string, id: string, answer: JobAnswer): Promise<void> =>
       transact(async (session) => {
         const _id = jobKey(tenant, id);
         const row = await rows.migrationJobs.findOne({ _id }, { session });
@@ -119,3 +128,5 @@ export const migrationJobRepository = (
       }),
   };
 };
+
+export type MigrationJobRepository = ReturnType<typeof migrationJobRepository>;

@@ -4,7 +4,6 @@ import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { migrationKey } from '../migration/row.ts';
-import type { MigrationReportRepository } from './port.ts';
 import { type MeasuredBatch, measuredHash, measuredStream, partOf, type StoredMeasured } from './row.ts';
 
 const entryOf = (
@@ -36,8 +35,13 @@ const batchOf = ({ load, at }: Measured, batch: readonly Measured[]): MeasuredBa
 
 /** One transaction, however many tables. */
 export const recordMeasured =
-  ({ rows, transact }: StoreContext): MigrationReportRepository['note'] =>
-  async (tenant, no, measured, { asBatch = false } = {}) => {
+  ({ rows, transact }: StoreContext) =>
+  async (
+    tenant: string,
+    no: string,
+    measured: readonly Measured[],
+    { asBatch = false }: { asBatch?: boolean } = {},
+  ): Promise<void> => {
     const [first] = measured;
     if (!first) return;
     const all: readonly StoredMeasured[] = asBatch ? [batchOf(first, measured)] : measured;

@@ -1,10 +1,12 @@
 import { textHash } from '@perennial/domain/hash/text';
 import { composeReport } from '@perennial/domain/migration/report/compose';
 import { reportText } from '@perennial/domain/migration/report/hash';
+import type { Measured } from '@perennial/domain/migration/report/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { AuditRepository } from '../audit/repository.ts';
 import type { StoreContext } from '../core/context.ts';
-import type { AuditRepository } from '../ports.ts';
 import { recordMeasured } from './note.ts';
-import type { MigrationReportRepository } from './port.ts';
+import type { StoredReport } from './port.ts';
 import { latestOf, readStored } from './read-measured.ts';
 import { sealedOf, sealReport } from './seal.ts';
 import { reportSources, type SourceDeps } from './sources.ts';
@@ -12,14 +14,24 @@ import { reportTrail } from './trail.ts';
 
 type Deps = SourceDeps & { audit: Pick<AuditRepository, 'verify'> };
 
-export const migrationReportRepository = (context: StoreContext, deps: Deps): MigrationReportRepository => {
+export const migrationReportRepository = (context: StoreContext, deps: Deps) => {
   const sources = reportSources(context, deps);
   return {
+    /**
+     * Stores measurements, replacing earlier ones of the same parts. `asBatch` is for the freeze: it writes one row and one
+     * audit event for all of them, which must be of one load.
+     */
     note: recordMeasured(context),
-    measured: async (tenant, no, part) => latestOf(await readStored(context, tenant, no, { part }), part),
+    /** The stored measurements of all loads. Unlike `sources`, it does not check their integrity. */
+    measured: async (tenant: string, no: string, part?: Measured['part']): Promise<Measured[]> =>
+      latestOf(await readStored(context, tenant, no, { part }), part),
     sources,
+    /** Finalises the report. Later calls return the first one. */
     seal: sealReport(context),
-    async read(scope, no) {
+    /**
+     * Returns the final report, or else an interim one. Undefined if the run is absent or outside the scope.
+     */
+    async read(scope: Scope, no: string): Promise<StoredReport | undefined> {
       if (!(await deps.migrations.get(scope, no))) return undefined;
       const row = await context.rows.migrationReports.findOne({ _id: `${scope.tenant}/${no}` });
       if (row) return sealedOf(row);
@@ -32,3 +44,5 @@ export const migrationReportRepository = (context: StoreContext, deps: Deps): Mi
     trail: reportTrail(context, deps.audit),
   };
 };
+
+export type MigrationReportRepository = ReturnType<typeof migrationReportRepository>;

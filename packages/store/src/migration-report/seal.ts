@@ -1,8 +1,9 @@
 import { textHash } from '@perennial/domain/hash/text';
 import { reportText } from '@perennial/domain/migration/report/hash';
+import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
-import type { MigrationReportRepository, StoredReport } from './port.ts';
+import type { StoredReport } from './port.ts';
 import { type ReportRow, reportStream } from './row.ts';
 
 export const sealedOf = ({ hash, text, sealedAt }: ReportRow): StoredReport => ({
@@ -14,8 +15,8 @@ export const sealedOf = ({ hash, text, sealedAt }: ReportRow): StoredReport => (
 
 /** Stores the text and its audit event atomically. The next checkpoint adds the hash to the signed log. */
 export const sealReport =
-  ({ rows, transact, now }: StoreContext): MigrationReportRepository['seal'] =>
-  (tenant, report) =>
+  ({ rows, transact, now }: StoreContext) =>
+  (tenant: string, report: MigrationReport): Promise<StoredReport> =>
     transact(async (session) => {
       const { no, customer, state } = report;
       const _id = `${tenant}/${no}`;

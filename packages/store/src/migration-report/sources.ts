@@ -3,19 +3,16 @@ import type { ApprovalRecord, Signed } from '@perennial/domain/approval/rules';
 import { revealedEvent } from '@perennial/domain/audit/personal';
 import type { ReadEvent } from '@perennial/domain/audit/rules';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
-import { waiversIn } from '@perennial/domain/migration/report/compose';
+import { type ReportSources, waiversIn } from '@perennial/domain/migration/report/compose';
 import type { Measured } from '@perennial/domain/migration/report/rules';
 import { isKind, runEventOf } from '@perennial/domain/migration/report/trail';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { ApprovalRepository } from '../approval/repository.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
-import type {
-  ApprovalRepository,
-  MigrationIssueRepository,
-  MigrationRepository,
-  SignatureRepository,
-} from '../ports.ts';
-import type { MigrationReportRepository } from './port.ts';
+import type { MigrationRepository } from '../migration/repository.ts';
+import type { MigrationIssueRepository } from '../migration-issue/repository.ts';
+import type { SignatureRepository } from '../signature/repository.ts';
 import { latestOf, readStored } from './read-measured.ts';
 import { measuredHash, measuredPrefix, partOf } from './row.ts';
 
@@ -137,9 +134,13 @@ const measuredOf = async (
   return latestOf(stored);
 };
 
+/**
+ * All inputs of a report. `faults` describes measurements and signatures that do not match the audit trail.
+ * Undefined if the run is absent or outside the scope.
+ */
 export const reportSources =
-  (context: StoreContext, deps: SourceDeps): MigrationReportRepository['sources'] =>
-  async (scope, no) => {
+  (context: StoreContext, deps: SourceDeps) =>
+  async (scope: Scope, no: string): Promise<(ReportSources & { faults: string[] }) | undefined> => {
     const run = await deps.migrations.get(scope, no);
     if (!run) return undefined;
     const { tenant } = run;

@@ -1,7 +1,8 @@
 import type { AuditEvent, JsonValue } from '@perennial/domain/audit/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { AuditRepository } from '../audit/repository.ts';
 import type { StoreContext } from '../core/context.ts';
-import type { AuditRepository } from '../ports.ts';
-import type { IssuedFile, MigrationReportRepository } from './port.ts';
+import type { IssuedFile, ReportTrail } from './port.ts';
 import { reportStream } from './row.ts';
 
 const fileOf = ({ at, changes }: AuditEvent): IssuedFile[] => {
@@ -12,8 +13,8 @@ const fileOf = ({ at, changes }: AuditEvent): IssuedFile[] => {
 
 /** Reads a report's audit trail. Empty if the run is outside the scope. */
 export const reportTrail =
-  ({ rows }: StoreContext, audit: Pick<AuditRepository, 'verify'>): MigrationReportRepository['trail'] =>
-  async ({ tenant, customer }, no) => {
+  ({ rows }: StoreContext, audit: Pick<AuditRepository, 'verify'>) =>
+  async ({ tenant, customer }: Scope, no: string): Promise<ReportTrail> => {
     const stream = reportStream(no);
     const found = await rows.audit
       .find({ tenant, stream, ...(customer === undefined ? {} : { customer }) })

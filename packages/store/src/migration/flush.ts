@@ -6,12 +6,13 @@ import { flushFlow } from '../flow/flush.ts';
 import { readPlan } from '../flow/plans.ts';
 import { syncIssues } from '../migration-issue/sync.ts';
 import { planKind } from './plan-kind.ts';
-import type { MigrationRepository } from './port.ts';
+import type { MigrationFlush } from './port.ts';
 import { refOf, rowOf } from './row.ts';
 
+/** Scope-free: the record carries its tenant. Idempotent; an older one adds only events that are missing. */
 export const flushMigration =
-  (store: StoreContext, meter: Meter): MigrationRepository['flush'] =>
-  async ({ workflowId, runId, record, events, deliveries, contiguous }) => {
+  (store: StoreContext, meter: Meter) =>
+  async ({ workflowId, runId, record, events, deliveries, contiguous }: MigrationFlush): Promise<void> => {
     const { rows, now } = store;
     const edited = events.some(({ kind }) => kind === 'plan-edited');
     // Plans are immutable, so reading outside the transaction is safe.

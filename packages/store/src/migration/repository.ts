@@ -1,28 +1,37 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
 import { migrationWork } from '@perennial/domain/entitlement/service-of';
+import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
 import { inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import type { Meter } from '../entitlement/meter.ts';
 import { openFlow } from '../flow/open.ts';
 import { addPlan, readPlan } from '../flow/plans.ts';
+import type { FlowOpened } from '../flow/port.ts';
 import { restoreHolds } from '../flow/restore-hold.ts';
 import { syncIssues } from '../migration-issue/sync.ts';
 import { numberAllocator } from '../ticket/number.ts';
 import { flushMigration } from './flush.ts';
 import { planKind } from './plan-kind.ts';
-import type { MigrationRepository } from './port.ts';
+import type { MigrationFilter, MigrationOpening, PlanDraft, StoredPlan } from './port.ts';
 import { migrationKey, rowOf } from './row.ts';
 
-export const migrationRepository = (store: StoreContext, meter: Meter): MigrationRepository => {
+export const migrationRepository = (store: StoreContext, meter: Meter) => {
   const { rows, transact, now } = store;
   const draw = numberAllocator(store, 'migration');
   const kind = planKind(rows);
   return {
     ...restoreHolds(store, 'migration'),
-    nextNumber: async (tenant) => `M-${await draw(tenant)}`,
-    open: (scope, { plan, record, event, request }) =>
+    /** Allocates the tenant's next number, from `M-1001`. Not transactional, so gaps are possible. */
+    nextNumber: async (tenant: string): Promise<string> => `M-${await draw(tenant)}`,
+    /** Plan, run, event, request key and the start of the workflow in one transaction. */
+    open: (
+      scope: Scope,
+      { plan, record, event, request }: MigrationOpening,
+    ): Promise<FlowOpened<MigrationRecord>> =>
       openFlow(store, scope, {
         plan,
         record,
@@ -43,7 +52,12 @@ export const migrationRepository = (store: StoreContext, meter: Meter): Migratio
           await syncIssues(rows, session, record, { plan: plan.plan, at });
         },
       }),
-    putPlan: (scope, plan, { no, reason }) =>
+    /** Stores a run's new plan, unless it is stored already. */
+    putPlan: (
+      scope: Scope,
+      plan: PlanDraft,
+      { no, reason }: { no: string; reason: string },
+    ): Promise<StoredPlan> =>
       transact(async (session) => {
         const _id = migrationKey(scope.tenant, no);
         const run = await rows.migrations.findOne({ _id }, { session });
@@ -51,17 +65,24 @@ export const migrationRepository = (store: StoreContext, meter: Meter): Migratio
         const of = { customer: run.customer, no, at: now(), reason };
         return addPlan(rows, session, kind, scope, plan, of);
       }),
-    plan: (tenant, hash) => readPlan(kind, tenant, hash),
+    /** Unscoped: the caller must have read the run. @throws Error if the plan no longer matches its hash. */
+    plan: (tenant: string, hash: string): Promise<StoredPlan | undefined> => readPlan(kind, tenant, hash),
     flush: flushMigration(store, meter),
-    async get(scope, no) {
+    /** Undefined when absent or outside the scope. */
+    async get(scope: Scope, no: string): Promise<MigrationRecord | undefined> {
       const { tenant, customer } = scope;
       const row = await rows.migrations.findOne({ _id: migrationKey(tenant, no) });
       const own = row && (customer === undefined || row.customer === customer);
       return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
     },
-    successorOf: async ({ tenant, site, no }) =>
+    /** The run that a reload of this one has opened. Unscoped: the caller must have read the run. */
+    successorOf: async ({ tenant, site, no }: MigrationRecord): Promise<MigrationRecord | undefined> =>
       (await rows.migrations.findOne({ tenant, site, 'record.replaces': no }))?.record,
-    async list(scope, { state, site, customer, open, limit, cursor }) {
+    /** Newest first. */
+    async list(
+      scope: Scope,
+      { state, site, customer, open, limit, cursor }: MigrationFilter,
+    ): Promise<Page<MigrationRecord>> {
       const own = reach(scope, 'migration.read');
       const foreign = customer !== undefined && (own?.customer ?? customer) !== customer;
       if (!own || foreign) return { items: [] };
@@ -84,9 +105,12 @@ export const migrationRepository = (store: StoreContext, meter: Meter): Migratio
         cursorKey: (row) => row.position,
       });
     },
-    async dropOpen(tenant) {
+    /** Forgets the read model of every open run of the tenant; plans and the audit trail stay. */
+    async dropOpen(tenant: string): Promise<number> {
       const { deletedCount } = await rows.migrations.deleteMany({ tenant, open: true });
       return deletedCount;
     },
   };
 };
+
+export type MigrationRepository = ReturnType<typeof migrationRepository>;

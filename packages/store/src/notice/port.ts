@@ -1,7 +1,6 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Traced } from '@perennial/domain/trace/context';
-import type { Delivery } from '../delivery/port.ts';
 
 /** A ticket's event that people and webhooks may hear of. */
 export type Notice = {
@@ -16,11 +15,3 @@ export type Notice = {
 };
 
 export type NoticeRow = Notice & Traced & { id: string; attempts: number };
-
-/** The jobs that turn notices into deliveries. */
-export interface NoticeRepository {
-  lease(now: number, leaseMs: number, limit: number): Promise<NoticeRow[]>;
-  /** Writes the deliveries (existing ids stay as they are) and ends the row, in one transaction. */
-  expand(id: string, deliveries: Delivery[]): Promise<void>;
-  failed(id: string, error: string, retryAt: number, park: boolean): Promise<void>;
-}

@@ -1,21 +1,27 @@
-import { isWithin } from '@perennial/domain/attainment/in-period';
+import { isWithin, type Period } from '@perennial/domain/attainment/in-period';
 import { periodOn } from '@perennial/domain/contract/periods';
-import { isConclusive } from '@perennial/domain/coverage/rules';
+import type { Contract } from '@perennial/domain/contract/rules';
+import { type Coverage, isConclusive } from '@perennial/domain/coverage/rules';
 import { perOfClause } from '@perennial/domain/entitlement/open-counter';
 import { recordsBegin, recordsCoverage } from '@perennial/domain/opening/records-begin';
-import { openingLimits } from '@perennial/domain/opening/rules';
+import { openingLimits, type Unmeasured } from '@perennial/domain/opening/rules';
+import type { Opening } from '@perennial/domain/opening/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { instantOn } from '@perennial/domain/time/dates';
+import type { WorkTicket } from '@perennial/domain/work-done/rules';
 import { endOf, startOf } from '../contract/effective.ts';
 import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
 import { recordDays } from './days.ts';
 import { customerGaps } from './gaps.ts';
-import type { OpeningRepository } from './port.ts';
+import type { OpeningChange } from './port.ts';
 import { importedIncidents, unmeasuredTickets } from './tickets.ts';
 import { writeOpening } from './write.ts';
 
-export const openingRepository = (context: StoreContext): OpeningRepository => {
+export const openingRepository = (context: StoreContext) => {
   const { rows, transact } = context;
-  const get: OpeningRepository['get'] = async ({ tenant, customer }, contract) =>
+  /** What was entered, if anything. */
+  const get = async ({ tenant, customer }: Scope, contract: string): Promise<Opening | undefined> =>
     (
       await rows.openings.findOne({
         _id: `${tenant}/${contract}`,
@@ -24,18 +30,27 @@ export const openingRepository = (context: StoreContext): OpeningRepository => {
     )?.record;
   return {
     get,
-    gaps: (scope, period) => customerGaps(rows, scope, period),
-    put: (scope, contract, input, session) =>
+    /** The customers whose records do not cover the period. */
+    gaps: (scope: Scope, period: Period): Promise<Map<string, Coverage>> => customerGaps(rows, scope, period),
+    /**
+     * Changes the given fields; a repeat writes nothing. With `session` it joins that transaction, which may have created
+     * the contract.
+     * @throws DomainError `notFound`, or `request.invalid` at the field that is refused
+     */
+    put: (scope: Scope, contract: string, input: OpeningChange, session?: Session): Promise<Opening> =>
       session
         ? writeOpening(context, session, scope, contract, input)
         : transact((own) => writeOpening(context, own, scope, contract, input)),
-    unmeasuredTickets: ({ tenant }, contract, period) =>
+    /** The imported and uncovered tickets that were reported or resolved in the period. */
+    unmeasuredTickets: ({ tenant }: Scope, contract: Contract, period: Period): Promise<WorkTicket[]> =>
       unmeasuredTickets({ rows, tenant, contract }, period),
-    async recordsFrom(scope, contract) {
+    /** The effective day. It is after the term of a contract that had ended when it was entered. */
+    async recordsFrom(scope: Scope, contract: Contract): Promise<string> {
       const entered = (await get(scope, contract.id))?.recordsFrom;
       return recordsBegin(await recordDays({ rows, tenant: scope.tenant, contract }, entered), entered);
     },
-    async unmeasured(scope, contract, period) {
+    /** Undefined if everything in the period was measured. */
+    async unmeasured(scope: Scope, contract: Contract, period: Period): Promise<Unmeasured | undefined> {
       const of = { rows, tenant: scope.tenant, contract };
       const opening = await get(scope, contract.id);
       const days = await recordDays(of, opening?.recordsFrom);
@@ -69,3 +84,5 @@ export const openingRepository = (context: StoreContext): OpeningRepository => {
     },
   };
 };
+
+export type OpeningRepository = ReturnType<typeof openingRepository>;

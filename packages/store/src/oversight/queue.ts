@@ -1,8 +1,9 @@
 import type { Oversight } from '@perennial/domain/oversight/rules';
 import { sample } from '@perennial/domain/oversight/sample';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { QuarterlyReportRepository, ReportKey } from '../quarterly-report/port.ts';
-import type { OversightRepository } from './port.ts';
+import type { ReportKey } from '../quarterly-report/port.ts';
+import type { QuarterlyReportRepository } from '../quarterly-report/repository.ts';
+import type { OversightRepository } from './repository.ts';
 
 type Stores = {
   quarterlyReports: Pick<QuarterlyReportRepository, 'read'>;

@@ -1,21 +1,32 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { Review } from '@perennial/domain/oversight/rules';
+import type { ReviewBody } from '@perennial/domain/oversight/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
-import type { OversightRepository } from './port.ts';
+import type { ReportKey } from '../quarterly-report/port.ts';
 import type { OversightRow } from './row.ts';
 
-export const oversightRepository = ({ rows, transact, now }: StoreContext): OversightRepository => ({
-  async reviews({ tenant }, { contract, period }) {
+export const oversightRepository = ({ rows, transact, now }: StoreContext) => ({
+  /** Newest signature of each ticket that was looked at in the period. */
+  async reviews({ tenant }: Scope, { contract, period }: ReportKey): Promise<Review[]> {
     const found = await rows.oversightReviews
       .find({ tenant, report: `${contract}/${period}` })
       .sort({ _id: 1 })
       .toArray();
     return found.map(({ review }) => review);
   },
-  sign: (scope, customer, { contract, period, ticket, verdict, note }) =>
+  /**
+   * Signs for a ticket, in the place of whoever did before.
+   * @throws DomainError `oversight.involved` for somebody who worked on it
+   */
+  sign: (
+    scope: Scope,
+    customer: string,
+    { contract, period, ticket, verdict, note }: ReviewBody,
+  ): Promise<Review> =>
     transact(async (session) => {
       const { tenant, actor } = scope;
       // Whoever has left a trace in the ticket has worked on it, whatever it was.
@@ -43,3 +54,5 @@ export const oversightRepository = ({ rows, transact, now }: StoreContext): Over
       return review;
     }),
 });
+
+export type OversightRepository = ReturnType<typeof oversightRepository>;

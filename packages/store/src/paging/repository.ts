@@ -23,28 +23,6 @@ export type PagingProgress = Pick<Paging, 'round' | 'nextAt'> & {
   deliveries?: Delivery[];
 };
 
-export interface PagingRepository {
-  /** Pages the person on call about an inbound message, once. Not if the outage of `ticket` is paged about already. */
-  start(
-    tenant: string,
-    about: PageSubject & { title: string; message?: string },
-    ticket?: TicketRecord,
-  ): Promise<void>;
-  /** Whether another report of the same site's outage is paging, or has reached somebody. */
-  isOutagePaged(ticket: TicketRecord): Promise<boolean>;
-  /** Stops the running paging of a subject, or the one with an id. By default the scope's actor has acknowledged it. */
-  end(scope: Scope, which: PageSubject | string, how?: PageEnding): Promise<void>;
-  get(job: Job): Promise<Paging | undefined>;
-  /** Oldest first. A customer has none. */
-  list(scope: Scope, subject: PageSubject): Promise<Paging[]>;
-  /** Those about messages in the triage inbox that started since then. */
-  ofTriage(tenant: string, since: number): Promise<Paging[]>;
-  /** Records a step that was taken from the state `before`, unless another process has recorded it. */
-  advance(before: Paging, progress: PagingProgress): Promise<void>;
-  /** Its workflow has finished. */
-  settle(job: Job): Promise<void>;
-}
-
 /** A workflow that is this late for its next step is started again. */
 const graceMs = 30_000;
 
@@ -52,10 +30,15 @@ const keyOf = ({ tenant, id }: Job): string => `${tenant}/${id}`;
 
 const pagingOf = ({ _id, state, dueAt, rev, ...paging }: PagingRow): Paging => paging;
 
-export const pagingRepository = (store: StoreContext): PagingRepository => {
+export const pagingRepository = (store: StoreContext) => {
   const { rows, transact, now } = store;
   return {
-    start: (tenant, { title, kind, id, message = id }, ticket) =>
+    /** Pages the person on call about an inbound message, once. Not if the outage of `ticket` is paged about already. */
+    start: (
+      tenant: string,
+      { title, kind, id, message = id }: PageSubject & { title: string; message?: string },
+      ticket?: TicketRecord,
+    ): Promise<void> =>
       transact(async (session) => {
         if (ticket && (await isOutagePaged(store, session, ticket))) return;
         await startPaging(store, session, {
@@ -65,8 +48,11 @@ export const pagingRepository = (store: StoreContext): PagingRepository => {
           title,
         });
       }),
-    isOutagePaged: (ticket) => transact((session) => isOutagePaged(store, session, ticket)),
-    end(scope, which, how = 'acknowledged') {
+    /** Whether another report of the same site's outage is paging, or has reached somebody. */
+    isOutagePaged: (ticket: TicketRecord): Promise<boolean> =>
+      transact((session) => isOutagePaged(store, session, ticket)),
+    /** Stops the running paging of a subject, or the one with an id. By default the scope's actor has acknowledged it. */
+    end(scope: Scope, which: PageSubject | string, how: PageEnding = 'acknowledged'): Promise<void> {
       const {
         tenant,
         actor: { id, kind, role },
@@ -76,21 +62,24 @@ export const pagingRepository = (store: StoreContext): PagingRepository => {
         endPaging(store, session, filter, { how, at: now(), by: id, as: { kind, role } }, scope),
       );
     },
-    async get(job) {
+    async get(job: Job): Promise<Paging | undefined> {
       const row = await rows.pagings.findOne({ _id: keyOf(job) });
       return row ? pagingOf(row) : undefined;
     },
-    async list({ tenant, customer }, subject) {
+    /** Oldest first. A customer has none. */
+    async list({ tenant, customer }: Scope, subject: PageSubject): Promise<Paging[]> {
       if (customer !== undefined) return [];
       return (await rows.pagings.find(ofSubject(tenant, subject)).sort({ startedAt: 1 }).toArray()).map(
         pagingOf,
       );
     },
-    ofTriage: async (tenant, since) =>
+    /** Those about messages in the triage inbox that started since then. */
+    ofTriage: async (tenant: string, since: number): Promise<Paging[]> =>
       (
         await rows.pagings.find({ tenant, 'subject.kind': 'triage', startedAt: { $gte: since } }).toArray()
       ).map(pagingOf),
-    advance: (before, { attempt, deliveries = [], ...progress }) =>
+    /** Records a step that was taken from the state `before`, unless another process has recorded it. */
+    advance: (before: Paging, { attempt, deliveries = [], ...progress }: PagingProgress): Promise<void> =>
       transact(async (session) => {
         const _id = keyOf(before);
         const found = await rows.pagings.findOne({ _id, round: before.round }, { session });
@@ -105,7 +94,8 @@ export const pagingRepository = (store: StoreContext): PagingRepository => {
           await syncJob(rows, session, 'paging', row, row);
         }
       }),
-    settle: (job) =>
+    /** Its workflow has finished. */
+    settle: (job: Job): Promise<void> =>
       transact(async (session) => {
         await rows.pagings.updateOne({ _id: keyOf(job) }, { $set: { state: 'settled' } }, { session });
         await removeJob(rows, session, 'paging', job);

@@ -4,25 +4,13 @@ import type { StoreContext } from '../core/context.ts';
 
 export const leaseMs = 30_000;
 
-export interface PeriodicRepository {
-  /** Call it when a worker starts. Makes the `atStart` tasks due, and gives new tasks their first due time. */
-  initialize(): Promise<void>;
-  dueTimes(): Promise<Map<string, number>>;
-  setDue(task: PeriodicTaskName, at: number): Promise<void>;
-  /** Records whether the task's last run has failed all its attempts. */
-  setFailing(task: PeriodicTaskName, isFailing: boolean): Promise<void>;
-  /** Returns false if the task is already leased. */
-  acquire(task: PeriodicTaskName): Promise<boolean>;
-  renew(task: PeriodicTaskName): Promise<void>;
-  release(task: PeriodicTaskName): Promise<void>;
-}
-
 const duePrefix = 'periodic-due-';
 export const failingKey = (task: PeriodicTaskName): string => `periodic-failing-${task}`;
 const leaseKey = (task: PeriodicTaskName): string => `periodic-lease-${task}`;
 
-export const periodicRepository = ({ rows, now }: StoreContext): PeriodicRepository => ({
-  async initialize() {
+export const periodicRepository = ({ rows, now }: StoreContext) => ({
+  /** Call it when a worker starts. Makes the `atStart` tasks due, and gives new tasks their first due time. */
+  async initialize(): Promise<void> {
     await rows.counters.bulkWrite(
       periodicTasks.map((task) => ({
         updateOne: {
@@ -33,32 +21,34 @@ export const periodicRepository = ({ rows, now }: StoreContext): PeriodicReposit
       })),
     );
   },
-  async dueTimes() {
+  async dueTimes(): Promise<Map<string, number>> {
     const ids = periodicTasks.map(({ name }) => duePrefix + name);
     const found = await rows.counters.find({ _id: { $in: ids } }).toArray();
     return new Map(found.map(({ _id, value }) => [_id.slice(duePrefix.length), value]));
   },
-  async setDue(task, at) {
+  async setDue(task: PeriodicTaskName, at: number): Promise<void> {
     await rows.counters.updateOne({ _id: duePrefix + task }, { $set: { value: at } }, { upsert: true });
   },
-  async setFailing(task, isFailing) {
+  /** Records whether the task's last run has failed all its attempts. */
+  async setFailing(task: PeriodicTaskName, isFailing: boolean): Promise<void> {
     await rows.counters.updateOne(
       { _id: failingKey(task) },
       { $set: { value: Number(isFailing) } },
       { upsert: true },
     );
   },
-  async acquire(task) {
+  /** Returns false if the task is already leased. */
+  async acquire(task: PeriodicTaskName): Promise<boolean> {
     const _id = leaseKey(task);
     const isFree = { $lte: [{ $ifNull: ['$value', 0] }, now()] };
     const lease = [{ $set: { value: { $cond: [isFree, now() + leaseMs, '$value'] } } }];
     const { modifiedCount, upsertedCount } = await rows.counters.updateOne({ _id }, lease, { upsert: true });
     return modifiedCount + upsertedCount > 0;
   },
-  async renew(task) {
+  async renew(task: PeriodicTaskName): Promise<void> {
     await rows.counters.updateOne({ _id: leaseKey(task) }, { $set: { value: now() + leaseMs } });
   },
-  async release(task) {
+  async release(task: PeriodicTaskName): Promise<void> {
     await rows.counters.deleteOne({ _id: leaseKey(task) });
   },
 });

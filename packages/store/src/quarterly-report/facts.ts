@@ -30,29 +30,27 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { allRounds } from '@perennial/domain/sla/rounds';
 import { summarizeWork } from '@perennial/domain/work-done/summarize';
 import { approvalKey } from '../approval/row.ts';
+import type { CalendarRepository } from '../calendar/repository.ts';
+import type { ChangeRepository } from '../change/repository.ts';
 import { concessionRepository } from '../concession/repository.ts';
 import { bookingSpan } from '../contract/effective.ts';
 import { feeFor, historyOf } from '../contract/history.ts';
+import type { ContractRepository } from '../contract/repository.ts';
 import type { StoreContext } from '../core/context.ts';
 import { positionAt } from '../core/reach.ts';
 import { readAhead } from '../core/read-ahead.ts';
 import { creditsIn } from '../credit/in-period.ts';
+import type { CreditRepository } from '../credit/repository.ts';
 import { holdingId } from '../entitlement/book.ts';
 import type { HoldingState } from '../entitlement/holding-row.ts';
 import { stateBefore } from '../entitlement/ledger.ts';
+import type { EntitlementRepository } from '../entitlement/repository.ts';
 import { everyItem } from '../every-item.ts';
 import { openingRepository } from '../opening/repository.ts';
-import type {
-  CalendarRepository,
-  ChangeRepository,
-  ContractRepository,
-  CreditRepository,
-  EntitlementRepository,
-  OversightRepository,
-  RegisterRepository,
-  TicketStory,
-} from '../ports.ts';
+import type { OversightRepository } from '../oversight/repository.ts';
 import type { AnyRecordTypes, RepositoriesOf } from '../record/repository.ts';
+import type { RegisterRepository } from '../register/repository.ts';
+import type { TicketStory } from '../report/port.ts';
 import { ratingsIn } from '../report/ratings.ts';
 import { storyBatches } from '../report/stories.ts';
 import { namesOf } from './names.ts';

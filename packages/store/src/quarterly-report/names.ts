@@ -3,7 +3,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import { contextMessages } from '@perennial/messages/ticket-context';
 import { everyItem } from '../every-item.ts';
-import type { RegisterRepository } from '../ports.ts';
+import type { RegisterRepository } from '../register/repository.ts';
 
 type Entry = { id: string; name: string; nameZh?: string };
 

@@ -10,16 +10,17 @@ import type { Corrects } from '@perennial/domain/correction/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
 import { quarterlyReport } from '@perennial/domain/quarterly-report/report';
-import type { QuarterFacts } from '@perennial/domain/quarterly-report/rules';
+import type { QuarterFacts, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import type { Titles } from '@perennial/domain/work-done/rules';
 import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
+import type { ContractRepository } from '../contract/repository.ts';
 import type { StoreContext } from '../core/context.ts';
-import type { ContractRepository } from '../ports.ts';
 import { type FactDeps, quarterFacts } from './facts.ts';
-import type { QuarterlyReportRepository, ReportKey, ReportReview, StoredQuarterlyReport } from './port.ts';
+import type { ReportKey, ReportReview, StoredQuarterlyReport } from './port.ts';
 import { noteReview, queueReview, reportReview } from './review.ts';
 import { packed, type QuarterlyRow, reportKey, sealedOf } from './row.ts';
 import { sendUnsigned } from './send.ts';
@@ -34,7 +35,7 @@ const madeOf = (facts: QuarterFacts): StoredQuarterlyReport => {
   return { hash: textHash(text), text, report, facts };
 };
 
-export const quarterlyReportRepository = (context: StoreContext, deps: Deps): QuarterlyReportRepository => {
+export const quarterlyReportRepository = (context: StoreContext, deps: Deps) => {
   const { rows, transact, now } = context;
   const factsOf = quarterFacts(context, deps);
 
@@ -121,10 +122,19 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
 
   return {
     ...reportReview(context, seal),
+    /**
+     * Freezes the facts of a period that is over, and the report made of them, once and for all: the first one stays, and is
+     * answered. One that was returned is open to be reviewed again. Undefined as for `read`. With `corrects`, it is a
+     * correction, and is due for signatures.
+     * @throws DomainError `report.early` while the period goes on, with its end
+     */
     seal,
-    freeze: (scope, key) => seal(scope, key, undefined, { isUnsigned: true }),
+    /** Seals the report like `seal`, but requests no signatures. */
+    freeze: (scope: Scope, key: ReportKey): Promise<StoredQuarterlyReport | undefined> =>
+      seal(scope, key, undefined, { isUnsigned: true }),
     send: sendUnsigned(context),
-    async read(scope, asked) {
+    /** The sealed one, or what it would be now. Undefined for a contract that is absent or outside the scope. */
+    async read(scope: Scope, asked: ReportKey): Promise<StoredQuarterlyReport | undefined> {
       const key = await storedKey(rows, scope, asked);
       if (!(await deps.contracts.get(scope, key.contract))) return undefined;
       const row = await rows.quarterlyReports.findOne({ _id: reportKey(scope, key) });
@@ -132,12 +142,16 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
       const facts = isCorrection(key.period) ? undefined : await compose(scope, key);
       return facts && madeOf(facts);
     },
-    titles: ({ tenant }, { workDone }) => titlesOf(rows, tenant, workDone),
-    async current(scope, key) {
+    /** Of the tickets that a quarterly report or an annual review lists. The caller has read that report. */
+    titles: ({ tenant }: Scope, { workDone }: Pick<QuarterlyReport, 'workDone'>): Promise<Titles> =>
+      titlesOf(rows, tenant, workDone),
+    /** What the report would be now, even if one is sealed. */
+    async current(scope: Scope, key: ReportKey): Promise<QuarterlyReport | undefined> {
       const facts = await compose(scope, key);
       return facts && quarterlyReport(facts);
     },
-    async sealedPeriods(scope, contract) {
+    /** Each report's corrections follow it. */
+    async sealedPeriods(scope: Scope, contract: string): Promise<string[]> {
       if (!(await deps.contracts.get(scope, contract))) return [];
       const prefix = `${scope.tenant}/${contract}`;
       // The character after `/` is `0`.
@@ -150,3 +164,5 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
     },
   };
 };
+
+export type QuarterlyReportRepository = ReturnType<typeof quarterlyReportRepository>;

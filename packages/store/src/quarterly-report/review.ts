@@ -16,16 +16,15 @@ import { endOf } from '../contract/effective.ts';
 import { contractKey } from '../contract/write.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
+import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../number/guard.ts';
 import { openingRepository } from '../opening/repository.ts';
 import { startJob, startJobs } from '../start/row.ts';
 import { readSettings } from '../vendor/read-settings.ts';
-import type { DueReport, QuarterlyReportRepository, ReportKey, ReportReview } from './port.ts';
+import type { DueReport, ReportKey, ReportReview, StoredQuarterlyReport } from './port.ts';
 import { type QuarterlyRow, reportKey, sealedOf } from './row.ts';
 import { storedKey } from './stored-key.ts';
-
-type Review = Pick<QuarterlyReportRepository, 'due' | 'review' | 'reviewed'>;
 
 /** Writes where the report stands now, with its audit event. */
 export const noteReview = async (
@@ -82,8 +81,8 @@ const waitsForPerson = async (
 
 export const reportReview = (
   context: Guarded<StoreContext>,
-  seal: QuarterlyReportRepository['seal'],
-): Review => {
+  seal: (scope: Scope, key: ReportKey) => Promise<StoredQuarterlyReport | undefined>,
+) => {
   const { rows, transact, now, numbers = numberGuard() } = context;
 
   const isDue = async ({ tenant, contract: id, period }: DueReport): Promise<boolean> => {
@@ -95,7 +94,11 @@ export const reportReview = (
   };
 
   return {
-    async due(limit) {
+    /**
+     * Of every vendor, reports that nobody has asked signatures for: of the last quarter, under contracts that were here
+     * before it ended, and those that are open again. A report that needs no signatures waits for a person to send it.
+     */
+    async due(limit: number): Promise<DueReport[]> {
       const at = now();
       const found: DueReport[] = [];
       const open = await rows.quarterlyReports.find({ 'review.state': 'open' }).limit(limit).toArray();
@@ -121,7 +124,11 @@ export const reportReview = (
       return found;
     },
 
-    async review(scope, key) {
+    /** Seals the report and notes that signatures are asked for; repeating it answers the same attempt. */
+    async review(
+      scope: Scope,
+      key: ReportKey,
+    ): Promise<(StoredQuarterlyReport & { review: ReportReview }) | undefined> {
       if (!(await seal(scope, key))) return undefined;
       const series = attemptSeries(scope.tenant, key.contract, reviewGate(key.period));
       const issued = await highestAttempt(numbers, series);
@@ -139,7 +146,16 @@ export const reportReview = (
       return reviewed;
     },
 
-    reviewed: (scope, key: ReportKey, { approval, state, letters }) =>
+    /** Ends the attempt and queues its letters with it, once. */
+    reviewed: (
+      scope: Scope,
+      key: ReportKey,
+      {
+        approval,
+        state,
+        letters,
+      }: { approval: string; state: 'returned' | 'sent'; letters: readonly Delivery[] },
+    ): Promise<void> =>
       transact(async (session) => {
         const row = await rows.quarterlyReports.findOne({ _id: reportKey(scope, key) }, { session });
         const { review } = row ?? {};

@@ -1,14 +1,17 @@
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
+import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { scheduleJob } from '../job/write.ts';
-import type { QuarterlyReportRepository } from './port.ts';
+import type { ReportKey } from './port.ts';
 import { noteReview } from './review.ts';
 import { reportKey } from './row.ts';
 import { storedKey } from './stored-key.ts';
 
+/** Queues a sealed report's mail without signatures, once, and withdraws a pending request for them. */
 export const sendUnsigned =
-  (context: StoreContext): QuarterlyReportRepository['send'] =>
-  async (scope, key, letters) => {
+  (context: StoreContext) =>
+  async (scope: Scope, key: ReportKey, letters: readonly Delivery[]): Promise<void> => {
     const { rows, transact, now } = context;
     const _id = reportKey(scope, await storedKey(rows, scope, key));
     await transact(async (session) => {

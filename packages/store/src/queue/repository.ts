@@ -1,11 +1,10 @@
 /** What a polling loop needs in order to sleep until its queue has work. */
 
-import type { WakeUps } from '@perennial/domain/background/wake-ups';
 import type { mongo } from 'mongoose';
 import type { StoreContext } from '../core/context.ts';
 import { guarded } from '../core/outage.ts';
 import { relayedJobs } from '../job/row.ts';
-import { collectionChanges, type WatchedCollection } from './changes.ts';
+import { collectionChanges } from './changes.ts';
 
 const queued = { field: 'dueAt', filter: { state: 'queued' } };
 
@@ -22,15 +21,10 @@ const dueTimes = {
 
 export type TimedQueue = keyof typeof dueTimes;
 
-export interface QueueRepository {
-  wakeUps(name: WatchedCollection): WakeUps;
-  /** Ms until the next row is due, or its lease ends; 0 if one is due, and Infinity if the queue is empty. */
-  dueInMs(name: TimedQueue): Promise<number>;
-}
-
-export const queueRepository = (db: mongo.Db, { now }: StoreContext): QueueRepository => ({
+export const queueRepository = (db: mongo.Db, { now }: StoreContext) => ({
   wakeUps: collectionChanges(db, now),
   ...guarded({
+    /** Ms until the next row is due, or its lease ends; 0 if one is due, and Infinity if the queue is empty. */
     async dueInMs(name: TimedQueue): Promise<number> {
       const { field, filter, collection } = { collection: name, ...dueTimes[name] };
       const next = await db
@@ -43,3 +37,5 @@ export const queueRepository = (db: mongo.Db, { now }: StoreContext): QueueRepos
     },
   }),
 });
+
+export type QueueRepository = ReturnType<typeof queueRepository>;

@@ -1,24 +1,35 @@
 import type { Contract } from '@perennial/domain/contract/rules';
 import { perOfClause } from '@perennial/domain/entitlement/open-counter';
+import type { Recalculation } from '@perennial/domain/recalculation/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
-import type { RecalculationRepository } from './port.ts';
 import { recountCustomer } from './recount.ts';
 
 const periodsOf = ({ from, timeZone, periods = 'contract', services }: Contract): string =>
   JSON.stringify([from, timeZone, periods, services && Object.values(services).map(perOfClause)]);
 
-export const recalculationRepository = (store: StoreContext): RecalculationRepository => {
+export const recalculationRepository = (store: StoreContext) => {
   const { rows } = store;
   /** The versions that this process has followed, which saves a read for each contract each minute. */
   const followed = new Map<string, number>();
   return {
-    async list({ tenant, customer }, contract) {
+    /** Oldest first. */
+    async list({ tenant, customer }: Scope, contract: string): Promise<Recalculation[]> {
       const filter = { tenant, 'record.contract': contract, ...(customer !== undefined && { customer }) };
       return (await rows.recalculations.find(filter).sort({ 'record.at': 1, _id: 1 }).toArray()).map(
         ({ record }) => record,
       );
     },
-    async followAmendments({ tenant, id, version }) {
+    /** Recounts the work under a contract if an amendment since the last call has changed its periods. */
+    async followAmendments({
+      tenant,
+      id,
+      version,
+    }: {
+      tenant: string;
+      id: string;
+      version: number;
+    }): Promise<void> {
       const _id = `${tenant}/recounted/${id}`;
       if ((followed.get(_id) ?? 1) === version) return;
       const last = (await rows.counters.findOne({ _id }))?.value ?? 1;

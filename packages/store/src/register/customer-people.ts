@@ -1,17 +1,16 @@
 /** Reads and writes the rows that hold a customer's list of people. */
 import { notFound } from '@perennial/domain/errors';
+import type { PeopleChange } from '@perennial/domain/people/edit-list';
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { activationRepository } from '../identity/activation.ts';
-import type { CustomerPeople, RegisterRepository } from './port.ts';
+import type { CustomerPeople } from './port.ts';
 import { importRows } from './put.ts';
 
-export const customerPeople = (
-  context: StoreContext,
-): Pick<RegisterRepository, 'customerPeople' | 'changeCustomerPeople'> => {
+export const customerPeople = (context: StoreContext) => {
   const { rows, transact } = context;
   const read = async (scope: Scope, id: string, session?: Session): Promise<CustomerPeople> => {
     const { tenant } = scope;
@@ -39,8 +38,15 @@ export const customerPeople = (
     };
   };
   return {
-    customerPeople: (scope, customer) => read(scope, customer),
-    changeCustomerPeople: (scope, customer, reason, change) =>
+    /** @throws DomainError if there is no such customer, or the scope is a customer's. */
+    customerPeople: (scope: Scope, customer: string): Promise<CustomerPeople> => read(scope, customer),
+    /** Stores the rows that `change` replaces or adds, in one transaction. */
+    changeCustomerPeople: (
+      scope: Scope,
+      customer: string,
+      reason: string,
+      change: (rows: CustomerPeople) => PeopleChange,
+    ): Promise<void> =>
       transact(async (session) => {
         const within: StoreContext = { ...context, transact: (work) => work(session) };
         const put = async <N extends RegisterName>(

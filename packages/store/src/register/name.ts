@@ -1,5 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { RegisterRepository } from './port.ts';
+import type { RegisterRepository } from './repository.ts';
 
 /** The name of a customer or a site, or its id if the register no longer has it. */
 export const registeredName = async (

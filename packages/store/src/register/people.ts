@@ -50,7 +50,6 @@ export const readPeopleWithGrants = async (
     ? []
     : cached(rows, tenant, JSON.stringify({ ids, of }), () => findPeople(rows, tenant, { ids, of }));
 
-/** Implements `RegisterRepository.people`. */
 export const readPeople = async (
   { rows, now }: Pick<StoreContext, 'rows' | 'now'>,
   scope: Scope,

@@ -1,19 +1,23 @@
 import { readsAnySite } from '@perennial/domain/access/site-contact';
+import type { FieldFault } from '@perennial/domain/errors';
+import type { CurrentPerson } from '@perennial/domain/people/current';
 import { builtInRow, builtInRows } from '@perennial/domain/register/built-in';
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { TicketStaff } from '@perennial/domain/ticket/staff';
 import type { mongo } from 'mongoose';
 import { rowsById } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { pageOf, textCursor } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
 import { atOwnSites } from '../core/reach.ts';
 import type { Rows } from '../core/rows.ts';
-import type { RegisterRepository } from '../ports.ts';
 import { cached } from '../reference/cache.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import { withoutSecret } from '../webhook/sealed.ts';
 import { customerPeople } from './customer-people.ts';
 import { readPeople } from './people.ts';
+import type { PeopleFilter, PutResult } from './port.ts';
 import { importRows } from './put.ts';
 import { referenceFaults, registerKey } from './references.ts';
 import { removeRow } from './remove.ts';
@@ -51,7 +55,7 @@ const visible = (scope: Scope, register: RegisterName, row: Rows['registers']): 
 const rowOf = <N extends RegisterName>(register: N, stored: Rows['registers']): RegisterRow<N> =>
   registers[register].parse(withoutSecret(stored.row)) as RegisterRow<N>;
 
-export const registerRepository = (store: StoreContext, wrapper: Wrapper | undefined): RegisterRepository => {
+export const registerRepository = (store: StoreContext, wrapper: Wrapper | undefined) => {
   const { rows } = store;
   const byId = rowsById((ids) => rows.registers.find({ _id: { $in: ids } }).toArray());
   const find = <N extends RegisterName>(tenant: string, register: N, id: string) =>
@@ -70,7 +74,8 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
     });
   const write = importRows(store, wrapper);
   return {
-    names: ({ tenant, customer = '' }) =>
+    /** The vendor's staff and the people of the scope's customer. This is all that a customer may read of them. */
+    names: ({ tenant, customer = '' }: Scope): Promise<{ id: string; name: string }[]> =>
       rows.registers
         .find({
           tenant,
@@ -80,14 +85,27 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
         .project<{ id: string; name: string }>({ _id: 0, id: 1, name: '$row.name' })
         .toArray(),
     ...customerPeople(store),
-    people: (scope, filter) => readPeople(store, scope, filter),
-    ticketStaff: (scope, ids) => readTicketStaff(store, scope, ids),
-    async get(scope, register, id) {
+    /** People with the roles that they hold now, so never store one. Empty for a customer's scope. */
+    people: (scope: Scope, filter: PeopleFilter): Promise<CurrentPerson[]> =>
+      readPeople(store, scope, filter),
+    /** Those of these people, or of all, who may be notified of tickets now, by id. Empty for a customer's scope. */
+    ticketStaff: (scope: Scope, ids?: readonly string[]): Promise<Map<string, TicketStaff>> =>
+      readTicketStaff(store, scope, ids),
+    async get<N extends RegisterName>(
+      scope: Scope,
+      register: N,
+      id: string,
+    ): Promise<RegisterRow<N> | undefined> {
       const found = await find(scope.tenant, register, id);
       if (!found) return scope.customer === undefined ? builtInRow(register, id) : undefined;
       return visible(scope, register, found) ? found.row : undefined;
     },
-    async getMany(scope, register, ids) {
+    /** By id; ids without a row are absent. */
+    async getMany<N extends RegisterName>(
+      scope: Scope,
+      register: N,
+      ids: readonly string[],
+    ): Promise<Map<string, RegisterRow<N>>> {
       const found = new Map<string, RegisterRow<typeof register>>();
       for (const row of builtInRows(register))
         if (scope.customer === undefined && ids.includes(row.id)) found.set(row.id, row);
@@ -95,7 +113,19 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
         if (stored && visible(scope, register, stored)) found.set(stored.id, stored.row);
       return found;
     },
-    async list(scope, register, { limit, cursor, where }) {
+    async list<N extends RegisterName>(
+      scope: Scope,
+      register: N,
+      {
+        limit,
+        cursor,
+        where,
+      }: {
+        limit: number;
+        cursor?: string;
+        where?: { site?: string; customer?: string; notificationsHeld?: true; staging?: true };
+      },
+    ): Promise<Page<RegisterRow<N>>> {
       if (scope.customer !== undefined && forCustomers[register] === 'none') return { items: [] };
       const after = textCursor(cursor);
       const own =
@@ -124,12 +154,33 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
         ({ id }) => id,
       );
     },
-    faults: ({ tenant }, register, given) => referenceFaults(rows, tenant, register, given),
-    async put(scope, register, given, reason) {
+    /** What `put` would refuse: rows that name others nobody has entered, `/rows/0/customer`. */
+    faults: ({ tenant }: Scope, register: RegisterName, given: readonly unknown[]): Promise<FieldFault[]> =>
+      referenceFaults(rows, tenant, register, given),
+    /**
+     * Inserts or replaces rows and writes one audit event per changed row. All or nothing up to 5,000 rows;
+     * more are checked first, then written 5,000 at a time. A webhook without a
+     * secret keeps its own or gets one; `secrets` holds the new ones by id, to be shown this once. No read answers one. A site
+     * whose row says nothing of what is `installed` keeps it; `older` says what is taken for older than it was known to be.
+     * @throws DomainError `request.invalid` at `/reason` where a row that is there changes and no reason is given.
+     */
+    async put<N extends RegisterName>(
+      scope: Scope,
+      register: N,
+      given: RegisterRow<N>[],
+      reason: string | undefined,
+    ): Promise<PutResult> {
       const { changes: _, ...result } = await write(scope, register, given, { reason });
       return result;
     },
+    /**
+     * As `put`, and also lists the changed fields.
+     * @throws DomainError `register.conflict` if a stored row no longer equals `basedOn`.
+     */
     import: write,
+    /** Of a register whose rows nothing names. Undefined where there is no such row. */
     remove: removeRow(store),
   };
 };
+
+export type RegisterRepository = ReturnType<typeof registerRepository>;

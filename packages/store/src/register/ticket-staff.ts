@@ -2,9 +2,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { asTicketStaff, type TicketStaff } from '@perennial/domain/ticket/staff';
 import type { StoreContext } from '../core/context.ts';
 import { readPeopleWithGrants } from './people.ts';
-import type { RegisterRepository } from './port.ts';
 
-/** Implements `RegisterRepository.ticketStaff`. */
 export const readTicketStaff = async (
   { rows, now }: Pick<StoreContext, 'rows' | 'now'>,
   scope: Scope,
@@ -16,7 +14,7 @@ export const readTicketStaff = async (
 };
 
 export const canWorkTickets = async (
-  registers: Pick<RegisterRepository, 'ticketStaff'>,
+  registers: { ticketStaff(scope: Scope, ids: string[]): Promise<Map<string, TicketStaff>> },
   scope: Scope,
   id: string,
 ): Promise<boolean> => (await registers.ticketStaff(scope, [id])).get(id)?.canWork === true;

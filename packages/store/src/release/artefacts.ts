@@ -1,24 +1,33 @@
 /** The uploaded files of releases, by their hash. */
 import { invalidField } from '@perennial/domain/errors';
+import type { Artefact } from '@perennial/domain/release/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashParts, readPart, writePart } from '../core/file-parts.ts';
-import type { ArtefactRepository } from './port.ts';
+import type { ArtefactUpload } from './port.ts';
 
 const keyOf = (tenant: string, sha256: string): string => `${tenant}/artefact/${sha256}`;
 
-export const artefactRepository = ({ rows, transact, now }: StoreContext): ArtefactRepository => {
-  const upload: ArtefactRepository['upload'] = async (tenant, sha256) =>
+export const artefactRepository = ({ rows, transact, now }: StoreContext) => {
+  const upload = async (tenant: string, sha256: string): Promise<ArtefactUpload> =>
     (await rows.artefacts.findOne({ _id: `${tenant}/${sha256}` }))?.upload ?? {
       received: 0,
       complete: false,
     };
   return {
     upload,
-    part: (tenant, sha256, offset) => readPart(rows, keyOf(tenant, sha256), offset),
-    async putPart(scope, { sha256, bytes }, offset, data) {
+    part: (tenant: string, sha256: string, offset: number): Promise<Buffer | undefined> =>
+      readPart(rows, keyOf(tenant, sha256), offset),
+    /** @throws DomainError `request.invalid` for a part out of order, or a file with another hash. */
+    async putPart(
+      scope: Scope,
+      { sha256, bytes }: Artefact,
+      offset: number,
+      data: Buffer,
+    ): Promise<ArtefactUpload> {
       const { tenant } = scope;
       const _id = `${tenant}/${sha256}`;
       const before = await upload(tenant, sha256);

@@ -1,7 +1,13 @@
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import { dependencyCycle } from '@perennial/domain/release/dependencies';
-import { type Release, type ReleaseRef, releaseId } from '@perennial/domain/release/rules';
+import {
+  type Release,
+  type ReleaseKind,
+  type ReleaseRef,
+  type ReleaseState,
+  releaseId,
+} from '@perennial/domain/release/rules';
 import { compareVersions } from '@perennial/domain/release/versions';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
@@ -12,7 +18,6 @@ import { canonicalize } from '../core/canonicalize.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { changesOf } from '../register/changes-of.ts';
-import type { ReleaseRepository } from './port.ts';
 import type { ReleaseRow } from './row.ts';
 
 export const keyOf = (tenant: string, ref: ReleaseRef): string => `${tenant}/${releaseId(ref)}`;
@@ -39,7 +44,7 @@ const refuseCycle = (release: Release, others: Release[]): void => {
   throw invalidField('/dependsOn', 'cycle', message);
 };
 
-export const releaseRepository = (context: StoreContext): ReleaseRepository => {
+export const releaseRepository = (context: StoreContext) => {
   const { rows, transact, now } = context;
   const write = async (
     session: Session,
@@ -75,7 +80,16 @@ export const releaseRepository = (context: StoreContext): ReleaseRepository => {
     if (!reason) throw new DomainError('register.conflict', msg('release.correctionReason', { id }));
   };
   return {
-    put: (scope, release, reason) =>
+    /**
+     * Replaces a draft, or corrects a published release that no upgrade uses yet. Both need a reason.
+     * @throws DomainError `register.conflict` if a published release cannot be corrected or has no reason, `request.invalid`
+     * if it would wait for itself, or a draft changes without a reason.
+     */
+    put: (
+      scope: Scope,
+      release: Release,
+      reason: string | undefined,
+    ): Promise<{ outcome: 'created' | 'updated' | 'unchanged'; release: Release }> =>
       transact(async (session) => {
         const old = await rows.releases.findOne({ _id: keyOf(scope.tenant, release) }, { session });
         if (old && canonicalize(old.release) === canonicalize(release))
@@ -100,11 +114,16 @@ export const releaseRepository = (context: StoreContext): ReleaseRepository => {
           await flagArticles(context, session, scope, releaseId(release), release.modules);
         return { outcome: old ? 'updated' : 'created', release };
       }),
-    async get(scope, ref) {
+    /** Customers are shown no drafts, and no `fixes`. */
+    async get(scope: Scope, ref: ReleaseRef): Promise<Release | undefined> {
       const found = await rows.releases.findOne({ _id: keyOf(scope.tenant, ref) });
       return found && isShown(scope, found.release) ? shownTo(scope, found.release) : undefined;
     },
-    async list(scope, { product, kind, state } = {}) {
+    /** By product, the newest version first. */
+    async list(
+      scope: Scope,
+      { product, kind, state }: { product?: string; kind?: ReleaseKind; state?: ReleaseState } = {},
+    ): Promise<Release[]> {
       const { tenant } = scope;
       const found = await rows.releases
         .find({
@@ -118,7 +137,8 @@ export const releaseRepository = (context: StoreContext): ReleaseRepository => {
         .filter((release) => isShown(scope, release) && (kind === undefined || release.kind === kind))
         .toSorted(byVersion);
     },
-    withdraw: (scope, ref, reason) =>
+    /** No upgrade to it begins any more. Undefined where there is no such release. @throws DomainError `register.conflict` for a draft */
+    withdraw: (scope: Scope, ref: ReleaseRef, reason: string): Promise<Release | undefined> =>
       transact(async (session) => {
         const old = await rows.releases.findOne({ _id: keyOf(scope.tenant, ref) }, { session });
         if (!old) return undefined;

@@ -9,21 +9,14 @@ import { draftEntry, type ReplyDraft, type ReplyDraftRow } from './row.ts';
 
 export const replyDraftDays = 30;
 
-export interface ReplyDraftRepository {
+export const replyDraftRepository = ({ rows, transact, now }: StoreContext) => ({
   /** Oldest first. */
-  list(scope: Scope, no: string): Promise<ReplyDraft[]>;
-  /** Replaces the caller's earlier draft for this ticket. A repeat changes nothing. */
-  save(scope: Scope, ticket: TicketRecord, text: string): Promise<ReplyDraft>;
-  /** Does nothing if the draft is gone or was replaced. */
-  remove(scope: Scope, no: string, id: string, outcome: 'sent' | 'discarded'): Promise<void>;
-}
-
-export const replyDraftRepository = ({ rows, transact, now }: StoreContext): ReplyDraftRepository => ({
-  async list({ tenant }, no) {
+  async list({ tenant }: Scope, no: string): Promise<ReplyDraft[]> {
     const found = await rows.replyDrafts.find({ tenant, no }).toArray();
     return found.map(({ draft }) => draft).toSorted((a, b) => a.savedAt - b.savedAt);
   },
-  save: (scope, { no, customer, seq }, text) =>
+  /** Replaces the caller's earlier draft for this ticket. A repeat changes nothing. */
+  save: (scope: Scope, { no, customer, seq }: TicketRecord, text: string): Promise<ReplyDraft> =>
     transact(async (session) => {
       const { tenant, actor } = scope;
       const _id = `${tenant}/${no}/${actor.id}`;
@@ -37,7 +30,8 @@ export const replyDraftRepository = ({ rows, transact, now }: StoreContext): Rep
       await appendAudit(rows, session, [draftEntry(scope, row, 'saved', savedAt)]);
       return draft;
     }),
-  remove: (scope, no, id, outcome) =>
+  /** Does nothing if the draft is gone or was replaced. */
+  remove: (scope: Scope, no: string, id: string, outcome: 'sent' | 'discarded'): Promise<void> =>
     transact(async (session) => {
       const row = await rows.replyDrafts.findOne({ 'tenant': scope.tenant, no, 'draft.id': id }, { session });
       if (!row) return;

@@ -1,15 +1,19 @@
-import type { ClockFigure } from '@perennial/domain/attainment/rules';
+import type { Period } from '@perennial/domain/attainment/in-period';
+import type { ClockFigure, PromiseCount } from '@perennial/domain/attainment/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { allRounds } from '@perennial/domain/sla/rounds';
 import type { Clock } from '@perennial/domain/sla/rules';
 import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { Level, TicketStateName } from '@perennial/domain/ticket/rules';
+import type { Rating } from '@perennial/domain/ticket/satisfaction';
 import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
-import type { ReportRepository } from '../ports.ts';
 import { ticketNo } from '../ticket/number.ts';
 import { notRefiled } from '../ticket/readers.ts';
 import { ticketKey } from '../ticket/row.ts';
 import { dueCounts } from './due.ts';
+import type { DueCount, DueRange, FigureRange, StoryRange, TicketStory } from './port.ts';
 import { countsOf, promisedBy, queryOf } from './promises.ts';
 import { ratingsIn } from './ratings.ts';
 import { storiesOf } from './stories.ts';
@@ -66,8 +70,9 @@ const toldOf = async ({ tickets, archive }: StoreContext['rows'], ids: string[])
   return [...open, ...(await archive.find(rest).project<Told>(told).toArray())];
 };
 
-export const reportRepository = ({ rows }: StoreContext): ReportRepository => ({
-  async clockFigures(scope, range) {
+export const reportRepository = ({ rows }: StoreContext) => ({
+  /** A customer gets `sla` clocks only. */
+  async clockFigures(scope: Scope, range: FigureRange): Promise<ClockFigure[]> {
     const query = queryOf(scope, range);
     if (!query) return [];
     const found = await promisedBy(rows, query);
@@ -77,14 +82,22 @@ export const reportRepository = ({ rows }: StoreContext): ReportRepository => ({
       figures.push(...(await toldOf(rows, ids.slice(i, i + together))).flatMap(figuresOf));
     return figures.filter(query.isWanted);
   },
-  async promiseCounts(scope, range) {
+  /** The same promises, counted: whoever needs no single ticket gets a year at once. */
+  async promiseCounts(scope: Scope, range: FigureRange): Promise<PromiseCount[]> {
     const query = queryOf(scope, range);
     return query ? countsOf(await promisedBy(rows, query), query) : [];
   },
-  stories: (scope, range) => storiesOf(rows, scope, range),
-  ratings: (scope, period) => ratingsIn(rows, scope, period),
-  dueCounts: (scope, range) => dueCounts(rows, scope, range),
-  async openCounts(scope) {
+  /**
+   * The contract's tickets that a period is about: opened before its end, and changed since it began or with a promise due
+   * in it; by number. A customer gets `sla` clocks only.
+   */
+  stories: (scope: Scope, range: StoryRange): Promise<TicketStory[]> => storiesOf(rows, scope, range),
+  /** The scores that customers gave in the period, under any contract. Every satisfaction figure is made of these. */
+  ratings: (scope: Scope, period: Period): Promise<Rating[]> => ratingsIn(rows, scope, period),
+  /** Of all contracts, without those that are not decided yet. */
+  dueCounts: (scope: Scope, range: DueRange): Promise<DueCount[]> => dueCounts(rows, scope, range),
+  /** Counts per state and level of the open tickets. */
+  async openCounts(scope: Scope): Promise<{ state: TicketStateName; level: Level; count: number }[]> {
     const own = {
       ...(scope.customer === undefined ? {} : { customer: scope.customer }),
       ...inPeriod(scope, 'openedAt', asIs),
@@ -99,5 +112,7 @@ export const reportRepository = ({ rows }: StoreContext): ReportRepository => ({
     return groups.map(({ _id, count }) => ({ ..._id, count }));
   },
 });
+
+export type ReportRepository = ReturnType<typeof reportRepository>;
 
 type ClockCount = Awaited<ReturnType<ReportRepository['openCounts']>>[number];

@@ -5,13 +5,12 @@
 
 import type { Calendar, HolidaySetYear } from '@perennial/domain/calendar/rules';
 import type { CalendarFile } from '@perennial/domain/calendar/schema';
-import type { Actor, Scope } from '@perennial/domain/scope/rules';
+import type { Actor } from '@perennial/domain/scope/rules';
 import type { ClockKind } from '@perennial/domain/sla/policy/rules';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
 import type { NewContract } from '../contract/port.ts';
-import type { Page } from '../core/page.ts';
 
 export type RunReason = CommandBodies['retarget']['reason'];
 
@@ -117,30 +116,3 @@ export type RunTask = {
   round: number;
   attempts: number;
 };
-
-export interface RunRepository {
-  /**
-   * All or nothing, with its audit events; false when somebody else has made one of the versions meanwhile.
-   * @throws DomainError `request.invalid` at `/reason` where something that is there changes and no reason is given.
-   */
-  amend(scope: Scope, amendment: Amendment): Promise<boolean>;
-  /** Undefined when absent or when it concerns none of the customer's contracts. */
-  get(scope: Scope, id: string): Promise<Run | undefined>;
-  /** The last run of a contract or calendar, by `contract/{id}` or `calendar/{id}`. */
-  latest(scope: Scope, subject: string): Promise<Run | undefined>;
-  /** In the order they are done; `limit` counts tickets, without one all. */
-  items(scope: Scope, run: string, page?: { limit: number; cursor?: string }): Promise<Page<RunItem>>;
-  /** The open tickets under these contracts, whatever the version. */
-  openTickets(tenant: string, contracts: { id: string; customer: string }[]): Promise<OpenTicket[]>;
-  /** The tenant's runs that have taken effect and have not listed their tickets yet. */
-  notBegun(tenant: string, now: number): Promise<RunJob[]>;
-  /** Undefined if the run is absent or done. */
-  pending(tenant: string, id: string): Promise<RunJob | undefined>;
-  /** Adds a round of items in place of those that were only planned. The first round starts the run. */
-  addRound(run: RunHead, round: number, items: RunTarget[], lookAgainAt: number): Promise<void>;
-  lookAgain(run: RunHead, at: number, error?: string): Promise<void>;
-  end(run: RunHead): Promise<void>;
-  leaseItems(run: RunHead, now: number, leaseMs: number, limit: number): Promise<RunTask[]>;
-  itemDone(id: string, outcome: { clocks: ClockMove[]; note?: string }): Promise<void>;
-  itemFailed(id: string, error: string, retryAt: number, park: boolean): Promise<void>;
-}

@@ -5,15 +5,10 @@ import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { failRow, leaseRows } from '../core/queue.ts';
 import { removeJob, setJobDue } from '../job/write.ts';
-import type { RunHead, RunRepository } from './port.ts';
+import type { ClockMove, RunHead, RunJob, RunTarget, RunTask } from './port.ts';
 import { headOf, itemRows, type RunItemRow, type RunRow, runKey } from './row.ts';
 
-type Progress = Pick<
-  RunRepository,
-  'notBegun' | 'pending' | 'addRound' | 'lookAgain' | 'end' | 'leaseItems' | 'itemDone' | 'itemFailed'
->;
-
-export const runProgress = (store: StoreContext): Progress => {
+export const runProgress = (store: StoreContext) => {
   const { rows, transact, now } = store;
   const jobOf = async (row: RunRow) => {
     const { tenant, id } = row;
@@ -35,17 +30,20 @@ export const runProgress = (store: StoreContext): Progress => {
     await rows.runs.updateOne({ _id: runKey(tenant, id) }, { $set: set });
   };
   return {
-    async notBegun(tenant, at) {
+    /** The tenant's runs that have taken effect and have not listed their tickets yet. */
+    async notBegun(tenant: string, at: number): Promise<RunJob[]> {
       const found = await rows.runs
         .find({ state: 'queued', tenant, round: 0, effectiveFrom: { $lte: at } })
         .toArray();
       return Promise.all(found.map(jobOf));
     },
-    async pending(tenant, id) {
+    /** Undefined if the run is absent or done. */
+    async pending(tenant: string, id: string): Promise<RunJob | undefined> {
       const row = await rows.runs.findOne({ _id: runKey(tenant, id), state: 'queued' });
       return row ? jobOf(row) : undefined;
     },
-    addRound: (run, round, targets, lookAgainAt) =>
+    /** Adds a round of items in place of those that were only planned. The first round starts the run. */
+    addRound: (run: RunHead, round: number, targets: RunTarget[], lookAgainAt: number): Promise<void> =>
       transact(async (session) => {
         const { tenant, id } = run;
         const _id = runKey(tenant, id);
@@ -59,11 +57,11 @@ export const runProgress = (store: StoreContext): Progress => {
         await setJobDue(rows, 'sla-recalculation', run, lookAgainAt, session);
         await rows.runs.updateOne({ _id }, { $set: set }, { session });
       }),
-    async lookAgain(run, at, error) {
+    async lookAgain(run: RunHead, at: number, error?: string): Promise<void> {
       await updateRun(run, { dueAt: at, ...(error === undefined ? {} : { error }) });
       await setJobDue(rows, 'sla-recalculation', run, at);
     },
-    end: (run) =>
+    end: (run: RunHead): Promise<void> =>
       transact(async (session) => {
         const { tenant, id, requestId } = run;
         const _id = runKey(tenant, id);
@@ -87,7 +85,7 @@ export const runProgress = (store: StoreContext): Progress => {
           },
         ]);
       }),
-    async leaseItems(run, at, leaseMs, limit) {
+    async leaseItems(run: RunHead, at: number, leaseMs: number, limit: number): Promise<RunTask[]> {
       const leased = await leaseRows(rows.runItems, at, leaseMs, limit, {
         tenant: run.tenant,
         run: run.id,
@@ -102,13 +100,13 @@ export const runProgress = (store: StoreContext): Progress => {
         attempts,
       }));
     },
-    async itemDone(id, { clocks, note }) {
+    async itemDone(id: string, { clocks, note }: { clocks: ClockMove[]; note?: string }): Promise<void> {
       await rows.runItems.updateOne(
         { _id: id },
         { $set: { state: 'done', clocks, ...(note === undefined ? {} : { note }) } },
       );
     },
-    async itemFailed(id, error, retryAt, park) {
+    async itemFailed(id: string, error: string, retryAt: number, park: boolean): Promise<void> {
       await failRow(rows.runItems, id, { error, retryAt, park });
     },
   };

@@ -2,9 +2,10 @@ import { isWithinPeriod } from '@perennial/domain/access/period';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
 import { amend } from './amend.ts';
 import { openTickets } from './open-tickets.ts';
-import type { Run, RunItem, RunRepository } from './port.ts';
+import type { Run, RunItem } from './port.ts';
 import { runProgress } from './progress.ts';
 import { headOf, type RunItemRow, type RunRow, runKey } from './row.ts';
 
@@ -24,7 +25,7 @@ const isVisible = (scope: Scope, run: RunRow): boolean =>
 
 const ownOf = ({ customer }: Scope) => (customer === undefined ? {} : { customer });
 
-export const runRepository = (store: StoreContext): RunRepository => {
+export const runRepository = (store: StoreContext) => {
   const { rows } = store;
   const countOf = async (scope: Scope, run: RunRow): Promise<Run> => {
     const counts = await rows.runItems
@@ -46,14 +47,21 @@ export const runRepository = (store: StoreContext): RunRepository => {
     };
   };
   return {
+    /**
+     * All or nothing, with its audit events; false when somebody else has made one of the versions meanwhile.
+     * @throws DomainError `request.invalid` at `/reason` where something that is there changes and no reason is given.
+     */
     amend: amend(store),
     ...runProgress(store),
+    /** The open tickets under these contracts, whatever the version. */
     openTickets: openTickets(store),
-    async get(scope, id) {
+    /** Undefined when absent or when it concerns none of the customer's contracts. */
+    async get(scope: Scope, id: string): Promise<Run | undefined> {
       const row = await rows.runs.findOne({ _id: runKey(scope.tenant, id) });
       return row && isVisible(scope, row) ? countOf(scope, row) : undefined;
     },
-    async latest(scope, subject) {
+    /** The last run of a contract or calendar, by `contract/{id}` or `calendar/{id}`. */
+    async latest(scope: Scope, subject: string): Promise<Run | undefined> {
       const [row] = await rows.runs
         .find({ tenant: scope.tenant, subjects: subject })
         .sort({ createdAt: -1, _id: -1 })
@@ -61,7 +69,12 @@ export const runRepository = (store: StoreContext): RunRepository => {
         .toArray();
       return row && isVisible(scope, row) ? countOf(scope, row) : undefined;
     },
-    async items(scope, run, page) {
+    /** In the order they are done; `limit` counts tickets, without one all. */
+    async items(
+      scope: Scope,
+      run: string,
+      page?: { limit: number; cursor?: string },
+    ): Promise<Page<RunItem>> {
       const after = numberCursor(page?.cursor) ?? -1;
       const found = rows.runItems
         .find({ tenant: scope.tenant, run, ...ownOf(scope), rank: { $gt: after } })

@@ -1,4 +1,3 @@
-import type { Scope } from '@perennial/domain/scope/rules';
 import type { SearchKind } from '@perennial/domain/search/rules';
 
 export type SearchQuery = {
@@ -29,16 +28,3 @@ export type ArticleDocument = {
   /** A public article is visible to all of the tenant's customers. */
   visibility: 'internal' | 'public';
 };
-
-export interface SearchRepository {
-  /** Best first. Only what the scope may read is matched, ranked or quoted. Sees recent writes at once. */
-  query(scope: Scope, query: SearchQuery): Promise<SearchHit[]>;
-  /** The tenant's active groups of synonyms, folded. */
-  synonyms(tenant: string): Promise<string[][]>;
-  /** Does one step of indexing for each tenant that needs it. Returns whether more may be waiting. */
-  index(): Promise<boolean>;
-  /** As `index`, but lets a few recent changes wait. Returns the ms until it has more to do, or Infinity. */
-  indexIfDue(): Promise<number>;
-  /** Whether the tenant has imported or older tickets that cannot be found yet. */
-  isIndexing(tenant: string): Promise<boolean>;
-}

@@ -7,7 +7,7 @@ import type { Collections } from '../core/collections.ts';
 import { hiddenFrom } from '../ticket/readers.ts';
 import { keyOf, readDocuments, refOf } from './documents.ts';
 import { pendingChanges } from './pending.ts';
-import type { SearchHit, SearchQuery, SearchRepository } from './port.ts';
+import type { SearchHit, SearchQuery } from './port.ts';
 import { bucketOf, hashOf } from './postings.ts';
 import { type Ranking, rank, type Searched } from './rank.ts';
 import { admits, type Reader, readerOf, visibleLengths } from './reader.ts';
@@ -27,7 +27,8 @@ const otherMatches = (matcher: Matcher, q: string, text: string): string[] => {
   return [...found].filter((match) => !q.toLowerCase().includes(match.toLowerCase()));
 };
 
-export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepository['query'] => {
+/** Best first. Only what the scope may read is matched, ranked or quoted. Sees recent writes at once. */
+export const searchQuery = (rows: Collections, stored: SegmentRows) => {
   const namesIn = nameFinder(rows);
   const rankIndex = async (
     scope: Scope,
@@ -90,7 +91,7 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
     }
   };
 
-  return async (scope, given) => {
+  return async (scope: Scope, given: SearchQuery): Promise<SearchHit[]> => {
     const query = { ...given, q: simplify(given.q) };
     const [groups, names] = await Promise.all([
       readSynonyms(rows, scope.tenant),

@@ -1,16 +1,17 @@
+import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
 import { batchedWrites } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { isOutage } from '../core/outage.ts';
-import type { DecodeLog } from './port.ts';
+import type { Decode } from './port.ts';
 
 /**
  * Nothing of its own is stored: reading in clear is the event. A page of Temporal UI asks for dozens of payloads at
  * once, each in a request of its own: they share a transaction, or each would wait for the stream's head.
  */
-export const decodeLog = ({ rows, transact, now }: StoreContext): DecodeLog => {
+export const decodeLog = ({ rows, transact, now }: StoreContext) => {
   const write = batchedWrites<Entry, true>(
     (entries, budgetMs) =>
       transact(async (session) => {
@@ -20,7 +21,11 @@ export const decodeLog = ({ rows, transact, now }: StoreContext): DecodeLog => {
     isOutage,
   );
   return {
-    note: async ({ tenant, actor, requestId }, { namespace, payloads, keys }) => {
+    /** Durable when it answers; one audit event on the stream `codec/{actor}`. */
+    note: async (
+      { tenant, actor, requestId }: Scope,
+      { namespace, payloads, keys }: Decode,
+    ): Promise<void> => {
       await write({
         tenant,
         stream: `codec/${actor.id}`,

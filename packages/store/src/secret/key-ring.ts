@@ -11,7 +11,7 @@ import { isOutage, unavailable } from '../core/outage.ts';
 import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 import { keyCopies } from './key-copies.ts';
-import type { DataKey, DataKeyRing } from './port.ts';
+import type { DataKey } from './port.ts';
 import type { Binding, Wrapper } from './wrap.ts';
 
 const refreshMs = 60_000;
@@ -31,10 +31,14 @@ export const masterKeyNeeded = (wrapper: Wrapper | undefined): Wrapper => {
   throw new Error('the store was opened without a master key; set PERENNIAL_MASTER_KEY');
 };
 
+/**
+ * Keys that the payloads of a tenant's workflows are encrypted with.
+ * @throws Error when the store was opened without a master key, or when a key does not fit it.
+ */
 export const keyRing = (
   { rows, transact, now, numbers: outside }: StoreContext,
   wrapper: Wrapper | undefined,
-): DataKeyRing => {
+) => {
   const copies = keyCopies(outside);
   const known = new Map<string, DataKey>();
   const newest = new Map<string, { key: DataKey; at: number }>();
@@ -133,7 +137,8 @@ export const keyRing = (
     throw isOutage(e) ? unavailable() : e;
   };
   return {
-    async preload() {
+    /** Takes every key there is into memory, so that nobody depends on the store for one that exists by now. */
+    async preload(): Promise<void> {
       for (const row of await rows.dataKeys.find({}).sort({ tenant: 1, number: 1 }).toArray())
         try {
           newest.set(row.tenant, { key: keyOf(row), at: now() });
@@ -141,7 +146,8 @@ export const keyRing = (
           // One that does not fit the master key is told of when a payload needs it, and stops that one alone.
         }
     },
-    active: (tenant) => {
+    /** The newest key, or the last one known while the store is away; the first one is made when it is first asked for. */
+    active: (tenant: string): DataKey | Promise<DataKey> => {
       const kept = newest.get(tenant);
       if (kept && now() - kept.at < refreshMs) return kept.key;
       return load(tenant).catch((e: unknown) => {
@@ -151,13 +157,14 @@ export const keyRing = (
         return kept.key;
       });
     },
-    find: (id) =>
+    find: (id: string): DataKey | undefined | Promise<DataKey | undefined> =>
       known.get(id) ??
       rows.dataKeys.findOne({ _id: id }).then((stored) => {
         const row = stored ?? copies.all().find((one) => one._id === id && opens(one));
         return row && keyOf(row);
       }, refuse),
-    async rotate(scope, reason) {
+    /** New payloads are written with a new key from now on: here at once, in other processes within a minute. */
+    async rotate(scope: Scope, reason: string): Promise<{ id: string }> {
       await recoverLost(scope.tenant);
       const row = await transact(async (session) => {
         const number = last(await numbers(scope.tenant, session))?.number ?? 0;
@@ -169,3 +176,5 @@ export const keyRing = (
     },
   };
 };
+
+export type DataKeyRing = ReturnType<typeof keyRing>;

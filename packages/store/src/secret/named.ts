@@ -8,7 +8,7 @@ import { hashOf } from '../core/hash.ts';
 import type { Rows } from '../core/rows.ts';
 import type { Session } from '../core/transaction.ts';
 import { masterKeyNeeded } from './key-ring.ts';
-import type { NamedSecret, SecretRepository } from './port.ts';
+import type { NamedSecret } from './port.ts';
 import type { Binding, Wrapper } from './wrap.ts';
 
 type Row = Rows['secrets'];
@@ -28,10 +28,7 @@ const revChange = (action: Action, rev: number) => ({
   new: action === 'secret.deleted' ? null : rev,
 });
 
-export const secretRepository = (
-  { rows, transact, now }: StoreContext,
-  wrapper: Wrapper | undefined,
-): SecretRepository => {
+export const secretRepository = ({ rows, transact, now }: StoreContext, wrapper: Wrapper | undefined) => {
   /** `row` is wrapped with a fresh nonce each time, so its hash says nothing of the value. */
   const note = (session: Session, { actor, requestId }: Scope, action: Action, row: Row, reason?: string) =>
     appendAudit(rows, session, [
@@ -48,7 +45,14 @@ export const secretRepository = (
       },
     ]);
   return {
-    put: (scope, { name, value, reason }) =>
+    /**
+     * A first value, or another in its place; each writes an audit event without the value.
+     * @throws DomainError `request.invalid` when there is a value already and no reason is given.
+     */
+    put: (
+      scope: Scope,
+      { name, value, reason }: { name: string; value: string; reason: string | undefined },
+    ): Promise<NamedSecret> =>
       transact(async (session) => {
         const { tenant, actor } = scope;
         const _id = idOf(tenant, name);
@@ -62,8 +66,10 @@ export const secretRepository = (
         await note(session, scope, before ? 'secret.replaced' : 'secret.created', row, reason);
         return view(row);
       }),
-    list: async ({ tenant }) => (await rows.secrets.find({ tenant }).sort({ _id: 1 }).toArray()).map(view),
-    remove: (scope, name, reason) =>
+    list: async ({ tenant }: Scope): Promise<NamedSecret[]> =>
+      (await rows.secrets.find({ tenant }).sort({ _id: 1 }).toArray()).map(view),
+    /** What was there; undefined when there was nothing. */
+    remove: (scope: Scope, name: string, reason: string): Promise<NamedSecret | undefined> =>
       transact(async (session) => {
         const _id = idOf(scope.tenant, name);
         const row = await rows.secrets.findOne({ _id }, { session });
@@ -72,10 +78,13 @@ export const secretRepository = (
         await note(session, scope, 'secret.deleted', row, reason);
         return view(row);
       }),
-    read: async (tenant, name) => {
+    /** The value, for the process that uses it; no service may answer it. @throws Error when it does not fit the master key. */
+    read: async (tenant: string, name: string): Promise<string | undefined> => {
       const row = await rows.secrets.findOne({ _id: idOf(tenant, name) });
       if (row?.tenant !== tenant) return undefined;
       return Buffer.from(masterKeyNeeded(wrapper).unwrap(bindingOf(row), row.wrapped)).toString();
     },
   };
 };
+
+export type SecretRepository = ReturnType<typeof secretRepository>;

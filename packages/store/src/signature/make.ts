@@ -1,10 +1,11 @@
 import { type Refusal, refusals } from '@perennial/domain/approval/rules';
+import type { Targeted } from '@perennial/domain/flow/identity/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { Signature } from '@perennial/domain/signature/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { startJob, startJobs } from '../start/row.ts';
-import type { SignatureRepository } from './port.ts';
 import { type ChallengeRow, keyOf, signingEntry } from './row.ts';
 
 /** A clock that was set back makes no old challenge young again. */
@@ -19,9 +20,17 @@ const refusalOf = (
   return signedAt < issuedAt || signedAt >= expiresAt ? 'signature.expired' : undefined;
 };
 
+/**
+ * Uses the challenge up, writes the signature and leaves a wake-up for the workflow, all in one transaction;
+ * what is refused is an audit event instead.
+ */
 export const makeSignature =
-  ({ rows, transact, now }: StoreContext): SignatureRepository['make'] =>
-  (scope, signature, { workflowId, dueAt, target }) =>
+  ({ rows, transact, now }: StoreContext) =>
+  (
+    scope: Scope,
+    signature: Signature,
+    { workflowId, dueAt, target }: Targeted & { workflowId: string; dueAt: number },
+  ): Promise<{ made: true; wakeUpId: string } | { refused: Refusal }> =>
     transact(async (session) => {
       const { tenant, actor, requestId, customer } = scope;
       const { id, hash, manifest, signedAt } = signature;

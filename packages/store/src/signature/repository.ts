@@ -1,8 +1,10 @@
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Challenge, Signature } from '@perennial/domain/signature/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { makeSignature } from './make.ts';
-import type { SignatureRepository } from './port.ts';
+import type { Evidence } from './port.ts';
 import { type ChallengeRow, keyOf, signingEntry } from './row.ts';
 
 /** How long a challenge nobody answered is kept, so that a late answer is told what was wrong; ms. */
@@ -13,11 +15,12 @@ const challengeOf = ({ challenge, usedBy }: ChallengeRow) => ({
   ...(usedBy === undefined ? {} : { usedBy }),
 });
 
-export const signatureRepository = (store: StoreContext): SignatureRepository => {
+export const signatureRepository = (store: StoreContext) => {
   const { rows, transact, now } = store;
   return {
     make: makeSignature(store),
-    async issue(scope, challenge) {
+    /** Writes a challenge down, with its audit event. */
+    async issue(scope: Scope, challenge: Challenge): Promise<void> {
       const { tenant, actor } = scope;
       const { hash, manifest, expiresAt } = challenge;
       const row = {
@@ -38,11 +41,16 @@ export const signatureRepository = (store: StoreContext): SignatureRepository =>
         ]);
       });
     },
-    async challenge({ tenant, actor }, hash) {
+    /** Only for whom it was issued. */
+    async challenge(
+      { tenant, actor }: Scope,
+      hash: string,
+    ): Promise<(Challenge & { usedBy?: string }) | undefined> {
       const row = await rows.challenges.findOne({ _id: keyOf(tenant, hash) });
       return row && row.person === actor.id ? challengeOf(row) : undefined;
     },
-    async awaitingCode({ tenant, actor }, approval) {
+    /** The newest unused challenge for which this person was mailed a code, unless it has expired. */
+    async awaitingCode({ tenant, actor }: Scope, approval: string): Promise<Challenge | undefined> {
       const filter = {
         tenant,
         person: actor.id,
@@ -52,18 +60,24 @@ export const signatureRepository = (store: StoreContext): SignatureRepository =>
       };
       return (await rows.challenges.findOne(filter, { sort: { expiresAt: -1 } }))?.challenge;
     },
-    async refuse(scope, approval, { reason, challenge = '' }) {
+    /** An attempt that made no signature. */
+    async refuse(
+      scope: Scope,
+      approval: string,
+      { reason, challenge = '' }: { reason: string; challenge?: string },
+    ): Promise<void> {
       const what = { action: 'signature.refused', reason, hash: challenge, changes: [] };
       await transact((session) => appendAudit(rows, session, [signingEntry(scope, approval, now(), what)]));
     },
-    async madeSince(tenant, approval, since) {
+    /** The approval's signatures that were made at or after the instant, oldest first. */
+    async madeSince(tenant: string, approval: string, since: number): Promise<Signature[]> {
       const found = await rows.signatures
         .find({ tenant, approval, 'signature.signedAt': { $gte: since } })
         .sort({ 'signature.signedAt': 1 })
         .toArray();
       return found.map(({ signature }) => signature);
     },
-    async evidence(tenant, id) {
+    async evidence(tenant: string, id: string): Promise<Evidence | undefined> {
       const row = await rows.signatures.findOne({ _id: keyOf(tenant, id) });
       if (!row) return undefined;
       const { signature } = row;
@@ -80,3 +94,5 @@ export const signatureRepository = (store: StoreContext): SignatureRepository =>
     },
   };
 };
+
+export type SignatureRepository = ReturnType<typeof signatureRepository>;

@@ -1,15 +1,16 @@
 /** Locks a site for one upgrade at a time. */
 import { holdsSite } from '@perennial/domain/upgrade/site/rules';
 import type { StoreContext } from '../core/context.ts';
-import type { SiteUpgradeRepository } from './port.ts';
+import type { SiteOf } from './port.ts';
 import { siteKey } from './row.ts';
 
 /** Grace period until a new holder's record shows it as running. */
 const claimGraceMs = 30_000;
 
+/** Scope-free. Locks the site. Returns undefined on success, or the number of the upgrade that holds it. */
 export const claimSite =
-  ({ rows, transact, now }: StoreContext): SiteUpgradeRepository['claim'] =>
-  ({ tenant, upgrade, site }) =>
+  ({ rows, transact, now }: StoreContext) =>
+  ({ tenant, upgrade, site }: SiteOf): Promise<string | undefined> =>
     transact(async (session) => {
       const _id = `${tenant}/${site}`;
       const last = await rows.siteClaims.findOne({ _id }, { session });

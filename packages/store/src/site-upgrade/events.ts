@@ -1,10 +1,12 @@
 import { revealedEvent } from '@perennial/domain/audit/personal';
+import type { PastEvent } from '@perennial/domain/upgrade/report/attempts';
 import type { StoreContext } from '../core/context.ts';
-import type { SiteUpgradeRepository } from './port.ts';
+import type { SiteOf } from './port.ts';
 
+/** From the audit trail, oldest first. The caller must check read access to the site. */
 export const readEvents =
-  ({ rows }: StoreContext): SiteUpgradeRepository['events'] =>
-  async ({ tenant, upgrade, site }) => {
+  ({ rows }: StoreContext) =>
+  async ({ tenant, upgrade, site }: SiteOf): Promise<PastEvent[]> => {
     const found = rows.audit.find({ tenant, stream: `site-upgrade/${upgrade}/${site}` });
     return (await found.sort({ seq: 1, _id: 1 }).toArray()).map(({ event, personal = [] }) => {
       const { action, changes, actor, at, reason } = revealedEvent(event, personal);

@@ -1,16 +1,17 @@
 import { systemActor } from '@perennial/domain/scope/rules';
+import type { SiteEvidence } from '@perennial/domain/upgrade/site/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
-import type { SiteUpgradeRepository } from './port.ts';
+import type { SiteOf } from './port.ts';
 import { siteKey } from './row.ts';
 
 const actor = { id: systemActor.id, kind: systemActor.kind } as const;
 
 /** The audit trail records the hash, so that tampering with the evidence is detectable. */
 export const noteEvidence =
-  ({ rows, transact }: StoreContext): SiteUpgradeRepository['noteEvidence'] =>
-  ({ tenant, upgrade, site }, evidence) =>
+  ({ rows, transact }: StoreContext) =>
+  ({ tenant, upgrade, site }: SiteOf, evidence: SiteEvidence): Promise<void> =>
     transact(async (session) => {
       const key = siteKey(tenant, upgrade, site);
       const _id = `${key}/${evidence.attempt}/${evidence.what}`;
@@ -34,9 +35,10 @@ export const noteEvidence =
       ]);
     });
 
+/** Oldest first. The caller must check read access to the site. */
 export const readEvidence =
-  ({ rows }: StoreContext): SiteUpgradeRepository['evidence'] =>
-  async ({ tenant, upgrade, site }, what) => {
+  ({ rows }: StoreContext) =>
+  async ({ tenant, upgrade, site }: SiteOf, what?: string): Promise<SiteEvidence[]> => {
     const found = await rows.siteEvidence
       .find({ tenant, upgrade, site, ...(what && { 'evidence.what': what }) })
       .toArray();

@@ -1,6 +1,6 @@
 /** The rows of an invariant from before the upgrade. They explain a difference; the verdict does not depend on them. */
 import type { StoreContext } from '../core/context.ts';
-import type { InvariantRows, SiteOf } from './port.ts';
+import type { SiteOf } from './port.ts';
 import { siteKey } from './row.ts';
 
 const retentionMs = 90 * 86_400_000;
@@ -8,13 +8,16 @@ const retentionMs = 90 * 86_400_000;
 const keyOf = ({ tenant, upgrade, site }: SiteOf, id: string): string =>
   `${siteKey(tenant, upgrade, site)}/${id}`;
 
-export const invariantRows = ({ rows }: StoreContext): InvariantRows => ({
-  async put(of, { id, value }, text) {
+/** Scope-free. `value` is the measurement that the rows belong to. */
+export const invariantRows = ({ rows }: StoreContext) => ({
+  async put(of: SiteOf, { id, value }: { id: string; value: string }, text: string): Promise<void> {
     const row = { tenant: of.tenant, value, text, expiresAt: new Date(Date.now() + retentionMs) };
     await rows.invariantRows.replaceOne({ _id: keyOf(of, id) }, row, { upsert: true });
   },
-  async get(of, { id, value }) {
+  async get(of: SiteOf, { id, value }: { id: string; value: string }): Promise<string | undefined> {
     const row = await rows.invariantRows.findOne({ _id: keyOf(of, id) });
     return row?.value === value ? row.text : undefined;
   },
 });
+
+export type InvariantRows = ReturnType<typeof invariantRows>;

@@ -5,7 +5,7 @@ import { isRehearsal, type SiteEventKind, type SiteUpgrade } from '@perennial/do
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { flowEntries } from '../flow/entries.ts';
-import type { SitePlan, SiteUpgradeRepository } from './port.ts';
+import type { SitePlan } from './port.ts';
 import { refOf, rowOf, siteKey } from './row.ts';
 
 /** Rows per transaction. */
@@ -49,9 +49,17 @@ const changeOf = (
   return isSame ? undefined : moved({ ...old, ...site, planHash }, 'planned', at, { data });
 };
 
+/**
+ * Enters the sites of an upgrade as planned. One that has begun stays as it is; one that is planned and no longer in the
+ * list is skipped. Repeating it changes nothing.
+ */
 export const planSites =
-  ({ rows, transact, now }: StoreContext): SiteUpgradeRepository['plan'] =>
-  async (tenant, upgrade, { planHash, sites, reason }) => {
+  ({ rows, transact, now }: StoreContext) =>
+  async (
+    tenant: string,
+    upgrade: string,
+    { planHash, sites, reason }: { planHash: string; sites: readonly SitePlan[]; reason: string },
+  ): Promise<void> => {
     const wanted = new Map(sites.map((site) => [site.site, site]));
     const known = await rows.siteUpgrades
       .find({ tenant, upgrade })

@@ -1,15 +1,15 @@
 /** A site's checksums and coverage in an upgrade. They are kept for good, because a rollback may come long after it. */
+import type { FixedCoverage } from '@perennial/domain/site-survey/model';
+import type { DataReading, ReadingName } from '@perennial/domain/upgrade/data/reading';
 import type { StoreContext } from '../core/context.ts';
 import { packJson, unpackJson } from '../core/packed-json.ts';
-import type { SiteOf, SiteUpgradeRepository } from './port.ts';
+import type { SiteOf } from './port.ts';
 import { siteKey } from './row.ts';
 
 const keyOf = ({ tenant, upgrade, site }: SiteOf, name: string): string =>
   `${siteKey(tenant, upgrade, site)}/${name}`;
 
-export const dataReadings = ({
-  rows,
-}: StoreContext): Pick<SiteUpgradeRepository, 'readings' | 'coverage'> => {
+export const dataReadings = ({ rows }: StoreContext) => {
   const put = async (of: SiteOf, name: string, value: unknown): Promise<void> => {
     const row = { tenant: of.tenant, gzip: packJson(value) };
     await rows.dataReadings.replaceOne({ _id: keyOf(of, name) }, row, { upsert: true });
@@ -19,7 +19,13 @@ export const dataReadings = ({
     return row ? unpackJson(row.gzip) : undefined;
   };
   return {
-    readings: { put, get },
-    coverage: { put: (of, fixed) => put(of, 'coverage', fixed), get: (of) => get(of, 'coverage') },
+    readings: {
+      put: (of: SiteOf, name: ReadingName, reading: DataReading): Promise<void> => put(of, name, reading),
+      get: (of: SiteOf, name: ReadingName): Promise<DataReading | undefined> => get(of, name),
+    },
+    coverage: {
+      put: (of: SiteOf, fixed: FixedCoverage): Promise<void> => put(of, 'coverage', fixed),
+      get: (of: SiteOf): Promise<FixedCoverage | undefined> => get(of, 'coverage'),
+    },
   };
 };

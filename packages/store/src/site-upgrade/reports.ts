@@ -1,16 +1,18 @@
 /** Stores people's reports as evidence. The rows that differ bypass the workflow, and are joined with the report here. */
 import type { SiteEvidence } from '@perennial/domain/upgrade/site/rules';
 import { asEvidence, withoutCode } from '@perennial/messages/message';
+import type { Text } from '@perennial/messages/plain';
 import type { StoreContext } from '../core/context.ts';
 import { noteEvidence, readEvidence } from './evidence.ts';
 import { invariantRows } from './invariant-rows.ts';
-import type { SiteOf, SiteUpgradeRepository } from './port.ts';
+import type { SiteOf } from './port.ts';
 
 const keyOf = (commandId: string): { id: string; value: string } => ({ id: commandId, value: 'details' });
 
+/** Scope-free. The full text of a report's evidence, which `flush` uses if the workflow accepts that command. */
 export const stageDetails =
-  (store: StoreContext): SiteUpgradeRepository['stageDetails'] =>
-  (of, commandId, details) =>
+  (store: StoreContext) =>
+  (of: SiteOf, commandId: string, details: Text): Promise<void> =>
     invariantRows(store).put(of, keyOf(commandId), JSON.stringify(details));
 
 /** Safe to repeat. */

@@ -1,10 +1,12 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { traced } from '@perennial/domain/trace/context';
-import { onceOf, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { onceOf, type SiteState, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { batchedWrites, inRounds } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
 import { isOutage } from '../core/outage.ts';
+import type { Page } from '../core/page.ts';
 import { reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import type { Meter } from '../entitlement/meter.ts';
@@ -20,12 +22,12 @@ import { affectedAt, mayNeedEntry, type Numbered, noteChange } from './note-chan
 import { noteCounts } from './note-counts.ts';
 import { noteInstalled } from './note-installed.ts';
 import { planSites } from './plan.ts';
-import type { SiteUpgradeRepository } from './port.ts';
+import type { SiteFlush } from './port.ts';
 import { dataReadings } from './readings.ts';
 import { noteReport, stageDetails } from './reports.ts';
 import { refOf, rowOf, type SiteUpgradeRow, siteKey } from './row.ts';
 
-export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUpgradeRepository => {
+export const siteUpgradeRepository = (store: StoreContext, meter: Meter) => {
   const { rows, now } = store;
   const allocate = numberAllocator(store, 'change');
   /** Runs outside the transaction. An unused number leaves a gap. */
@@ -47,7 +49,11 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
     invariantRows: invariantRows(store),
     ...dataReadings(store),
     claim: claimSite(store),
-    async flush({ workflowId, runId, record, events: withEvidence, deliveries }) {
+    /**
+     * Scope-free: the record carries its tenant. Idempotent; a stale flush only adds missing events. Also updates the
+     * site's installed version.
+     */
+    async flush({ workflowId, runId, record, events: withEvidence, deliveries }: SiteFlush): Promise<void> {
       // First, so that no site has moved on without the report that let it.
       for (const { evidence } of withEvidence) if (evidence) await noteReport(store, record, evidence);
       const events = withEvidence.map(({ evidence: _, ...event }) => event);
@@ -71,16 +77,29 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
         },
       });
     },
-    async get(scope, upgrade, site) {
+    /** Undefined when absent or outside the scope. */
+    async get(scope: Scope, upgrade: string, site: string): Promise<SiteUpgrade | undefined> {
       const row = await rows.siteUpgrades.findOne({ _id: siteKey(scope.tenant, upgrade, site) });
       const own = row && (scope.customer === undefined || row.customer === scope.customer);
       return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
     },
-    async atSite(tenant, site) {
+    /** Scope-free. Every upgrade of one site, newest first. */
+    async atSite(tenant: string, site: string): Promise<SiteUpgrade[]> {
       const found = await rows.siteUpgrades.find({ tenant, site }).toArray();
       return found.map(({ record }) => record).sort((a, b) => b.openedAt - a.openedAt);
     },
-    async list(scope, upgrade, { wave, state, isPostponed, limit, cursor }) {
+    /** By wave and site. */
+    async list(
+      scope: Scope,
+      upgrade: string,
+      {
+        wave,
+        state,
+        isPostponed,
+        limit,
+        cursor,
+      }: { wave?: number; state?: SiteState; isPostponed?: true; limit: number; cursor?: string },
+    ): Promise<Page<SiteUpgrade>> {
       const own = reach(scope, 'upgrade.read');
       if (!own) return { items: [] };
       const after = textCursor(cursor);
@@ -100,6 +119,7 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
       });
     },
     stageDetails: stageDetails(store),
+    /** Scope-free, for activities. Replaces evidence of the same action and attempt. */
     noteEvidence: noteEvidence(store),
     events: readEvents(store),
     evidence: readEvidence(store),

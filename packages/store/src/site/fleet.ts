@@ -5,7 +5,7 @@ import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Page } from '../core/page.ts';
 import { everyItem } from '../every-item.ts';
-import type { PlatformStore } from '../ports.ts';
+import type { PlatformStore } from '../open.ts';
 
 export type FleetSite = { site: Site; versions: SiteVersion[] };
 

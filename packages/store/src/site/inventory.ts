@@ -3,7 +3,7 @@ import type { Site } from '@perennial/domain/register/schema';
 import type { SiteInventory } from '@perennial/domain/release/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { everyItem } from '../every-item.ts';
-import type { PlatformStore } from '../ports.ts';
+import type { PlatformStore } from '../open.ts';
 
 type Sources = Pick<PlatformStore, 'registers' | 'identity'>;
 

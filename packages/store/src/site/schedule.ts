@@ -3,7 +3,7 @@ import type { Freeze, MaintenanceWindows, SiteSchedule } from '@perennial/domain
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { everyItem } from '../every-item.ts';
-import type { PlatformStore } from '../ports.ts';
+import type { PlatformStore } from '../open.ts';
 
 type Sources = Pick<PlatformStore, 'registers' | 'calendars'>;
 

@@ -3,7 +3,7 @@ import type { Neighbour } from '@perennial/domain/site-survey/databases';
 import type { SiteSurvey } from '@perennial/domain/site-survey/model';
 import type { StoreContext } from '../core/context.ts';
 import { packJson, unpackJson } from '../core/packed-json.ts';
-import type { SiteSurveyRepository, SiteSurveyRow } from './survey-port.ts';
+import type { SiteSurveyRow } from './survey-port.ts';
 
 /** Enough to tell the product's objects from a customer's, and cheap in a large fleet. */
 const maxPeers = 5;
@@ -12,8 +12,8 @@ const withBuffers = { promoteBuffers: true };
 
 const surveyIn = ({ gzip }: SiteSurveyRow): SiteSurvey => unpackJson(gzip);
 
-export const siteSurveyRepository = ({ rows: { siteSurveys } }: StoreContext): SiteSurveyRepository => ({
-  async put(survey) {
+export const siteSurveyRepository = ({ rows: { siteSurveys } }: StoreContext) => ({
+  async put(survey: SiteSurvey): Promise<void> {
     const { items: _, unknown: __, ...searchable } = survey;
     const row = { ...searchable, gzip: packJson(survey) };
     await siteSurveys.replaceOne({ _id: `${survey.tenant}/${survey.site}` }, row, {
@@ -21,12 +21,15 @@ export const siteSurveyRepository = ({ rows: { siteSurveys } }: StoreContext): S
       ignoreUndefined: true,
     });
   },
-  async get(tenant, site) {
+  async get(tenant: string, site: string): Promise<SiteSurvey | undefined> {
     const row = await siteSurveys.findOne({ _id: `${tenant}/${site}` }, withBuffers);
     return row ? surveyIn(row) : undefined;
   },
-  located: (tenant) => siteSurveys.distinct('site', { tenant, home: { $exists: true } }),
-  async neighbours({ tenant, site, home }) {
+  /** The sites whose database server is known. */
+  located: (tenant: string): Promise<string[]> =>
+    siteSurveys.distinct('site', { tenant, home: { $exists: true } }),
+  /** The other sites on its database server. */
+  async neighbours({ tenant, site, home }: SiteSurvey): Promise<Neighbour[]> {
     if (!home) return [];
     const filter = { tenant, 'home.server': home.server, 'site': { $ne: site } };
     return siteSurveys
@@ -34,7 +37,8 @@ export const siteSurveyRepository = ({ rows: { siteSurveys } }: StoreContext): S
       .project<Neighbour>({ site: 1, home: 1, claims: 1, staging: 1, cover: 1, release: 1 })
       .toArray();
   },
-  async peers({ tenant, site, customer, release }) {
+  /** A few staging sites and other customers' sites with its release. */
+  async peers({ tenant, site, customer, release }: SiteSurvey): Promise<SiteSurvey[]> {
     if (!release) return [];
     const filter = {
       tenant,

@@ -9,7 +9,7 @@ import { releaseOf } from '@perennial/domain/upgrade/check/release';
 import type { ValidPlanFields } from '@perennial/domain/upgrade/plan/valid-fields';
 import { noticeTermsFor } from '../change-notice/give.ts';
 import { everyItem } from '../every-item.ts';
-import type { PlatformStore } from '../ports.ts';
+import type { PlatformStore } from '../open.ts';
 import { siteInventories } from './inventory.ts';
 import { siteSchedules } from './schedule.ts';
 

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { invalidField } from '@perennial/domain/errors';
-import { type UploadedFile, uploadLimits } from '@perennial/domain/migration/upload/parts';
+import { type PartQuery, type UploadedFile, uploadLimits } from '@perennial/domain/migration/upload/parts';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
@@ -9,7 +9,6 @@ import type { StoreContext } from '../core/context.ts';
 import { hashParts, readParts, removeParts, writePart } from '../core/file-parts.ts';
 import type { Session } from '../core/transaction.ts';
 import { isOnHold, refuseOnHold } from '../retention/hold.ts';
-import type { SourceUploadRepository } from './port.ts';
 
 const actions = ['started', 'stored', 'held', 'removed'] as const;
 
@@ -18,8 +17,9 @@ const rowId = (tenant: string, { upload, name }: Pick<UploadedFile, 'upload' | '
 
 const partsOf = (tenant: string, file: UploadedFile) => ({ ...file, key: `${tenant}/upload/${file.id}` });
 
-export const sourceUploadRepository = ({ rows, transact, now }: StoreContext): SourceUploadRepository => {
-  const list: SourceUploadRepository['list'] = async (tenant, upload) => {
+export const sourceUploadRepository = ({ rows, transact, now }: StoreContext) => {
+  /** Ordered by upload and name. */
+  const list = async (tenant: string, upload?: string): Promise<UploadedFile[]> => {
     const found = await rows.sourceUploads.find({ tenant }).sort({ _id: 1 }).toArray();
     return found.map(({ file }) => file).filter((file) => file.upload === (upload ?? file.upload));
   };
@@ -58,8 +58,14 @@ export const sourceUploadRepository = ({ rows, transact, now }: StoreContext): S
   };
   return {
     list,
-    read: async (tenant, file) => readParts(rows, partsOf(tenant, file)),
-    async putPart(scope, { upload, name, bytes, offset, id }, data) {
+    read: async (tenant: string, file: UploadedFile): Promise<AsyncIterable<Buffer>> =>
+      readParts(rows, partsOf(tenant, file)),
+    /** A part without `id` starts the file, and replaces one of the same name. */
+    async putPart(
+      scope: Scope,
+      { upload, name, bytes, offset, id }: PartQuery & { upload: string },
+      data: Buffer,
+    ): Promise<UploadedFile> {
       const { tenant } = scope;
       const _id = rowId(tenant, { upload, name });
       const stored = (await rows.sourceUploads.findOne({ _id }))?.file;
@@ -95,7 +101,8 @@ export const sourceUploadRepository = ({ rows, transact, now }: StoreContext): S
       if (removed) await removeParts(rows, partsOf(tenant, removed));
       return file;
     },
-    async remove(scope, upload, reason) {
+    /** Returns the files that were removed. @throws DomainError `retention.onHold` */
+    async remove(scope: Scope, upload: string, reason: string): Promise<UploadedFile[]> {
       const files = await list(scope.tenant, upload);
       for (const file of files) {
         await refuseOnHold(rows, scope.tenant);

@@ -11,7 +11,7 @@ import { positionAt } from '../ticket/position.ts';
 import { restamp } from '../ticket/restamp.ts';
 import { rowOf } from '../ticket/row.ts';
 import { eventRowOf } from '../ticket/write-events.ts';
-import type { ImportWrite, SourceKey, TicketImportRepository } from './port.ts';
+import type { ImportWrite, SourceKey } from './port.ts';
 
 export const importKey = (tenant: string, { source, id }: SourceKey): string =>
   `${tenant}/${hashOf([source, id]).slice(0, 32)}`;
@@ -38,9 +38,13 @@ const auditOf = (scope: Scope, { record, events, source, id, start }: ImportWrit
   ];
 };
 
+/**
+ * Stores the tickets in one transaction, without notifications. Returns each one's number, which is another than its
+ * record's if a concurrent import stored it first.
+ */
 export const addImported =
-  (store: StoreContext): TicketImportRepository['add'] =>
-  async (scope, writes, importId) => {
+  (store: StoreContext) =>
+  async (scope: Scope, writes: readonly ImportWrite[], importId: string): Promise<string[]> => {
     if (writes.length === 0) return [];
     const { rows, transact, now } = store;
     const { tenant } = scope;

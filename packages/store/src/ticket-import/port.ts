@@ -1,9 +1,5 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { Exported } from '@perennial/domain/ticket-import/export';
-import type { Attachment } from '../attachment/port.ts';
-import type { Page } from '../core/page.ts';
 
 export type SourceKey = { source: string; id: string };
 
@@ -31,23 +27,3 @@ export type ImportWrite = SourceKey &
     /** The workflow's argument. Without it, the ticket goes straight to the archive. */
     start?: unknown;
   };
-
-export interface TicketImportRepository {
-  /** In the order of the keys. */
-  find(scope: Scope, keys: readonly SourceKey[]): Promise<(ImportedTicket | undefined)[]>;
-  /** The uploaded files among these hashes. */
-  attachments(scope: Scope, hashes: readonly string[]): Promise<Map<string, Attachment>>;
-  /**
-   * Stores the tickets in one transaction, without notifications. Returns each one's number, which is another than its
-   * record's if a concurrent import stored it first.
-   */
-  add(scope: Scope, writes: readonly ImportWrite[], importId: string): Promise<string[]>;
-  /** The newest 200. */
-  list(scope: Scope): Promise<ImportSummary[]>;
-  /** What a withdrawal would change. @throws DomainError `retention.onHold` if it would delete history under a legal hold. */
-  content(scope: Scope, importId: string): Promise<ImportContent>;
-  /** Frees these tickets' old IDs for another import, and deletes those that were imported as closed. One transaction. */
-  withdraw(scope: Scope, importId: string, numbers: string[], reason: string): Promise<void>;
-  /** All of the tenant's tickets with their events, oldest first. A page of long tickets is shorter than `limit`. */
-  exportPage(scope: Scope, page: { limit: number; cursor?: string | undefined }): Promise<Page<Exported>>;
-}

@@ -1,22 +1,27 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Exported } from '@perennial/domain/ticket-import/export';
 import { claimAttachments } from '../attachment/claim.ts';
 import { metaFor, ownerOf } from '../attachment/owners.ts';
+import type { Attachment } from '../attachment/port.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
 import { registerKey } from '../register/references.ts';
 import { staffOnlyTickets } from '../ticket/readers.ts';
 import type { TicketRow } from '../ticket/row.ts';
 import { addImported, importKey } from './add.ts';
-import type { TicketImportRepository } from './port.ts';
+import type { ImportedTicket, SourceKey } from './port.ts';
 import { withdrawals } from './withdraw.ts';
 
 /** An export page ends with the ticket that brings it to this many events. */
 const eventsPerPage = 3_000;
 
-export const ticketImportRepository = (store: StoreContext): TicketImportRepository => {
+export const ticketImportRepository = (store: StoreContext) => {
   const { rows } = store;
 
-  const attachments: TicketImportRepository['attachments'] = async (scope, hashes) => {
+  /** The uploaded files among these hashes. */
+  const attachments = async (scope: Scope, hashes: readonly string[]): Promise<Map<string, Attachment>> => {
     if (hashes.length === 0) return new Map();
     const found = await claimAttachments(store, scope.tenant, hashes);
     return new Map(found.map((row) => [row.meta.sha256, metaFor(row, ownerOf(scope))]));
@@ -48,14 +53,19 @@ export const ticketImportRepository = (store: StoreContext): TicketImportReposit
     ...withdrawals(store),
     add: addImported(store),
     attachments,
-    async find({ tenant }, keys) {
+    /** In the order of the keys. */
+    async find({ tenant }: Scope, keys: readonly SourceKey[]): Promise<(ImportedTicket | undefined)[]> {
       const ids = keys.map((key) => importKey(tenant, key));
       const found = new Map(
         (await rows.importedTickets.find({ _id: { $in: ids } }).toArray()).map((row) => [row._id, row]),
       );
       return ids.map((id) => found.get(id));
     },
-    async exportPage(scope, { limit, cursor }) {
+    /** All of the tenant's tickets with their events, oldest first. A page of long tickets is shorter than `limit`. */
+    async exportPage(
+      scope: Scope,
+      { limit, cursor }: { limit: number; cursor?: string | undefined },
+    ): Promise<Page<Exported>> {
       const { tenant } = scope;
       const found = await ticketsAfter(tenant, numberCursor(cursor) ?? 0, limit + 1);
       let count = 0;

@@ -1,3 +1,4 @@
+import type { Scope } from '@perennial/domain/scope/rules';
 import { reindexPage } from '../archive-index/rewrite.ts';
 import { pageOf } from '../archive-index/row.ts';
 import { appendAudit } from '../audit/append.ts';
@@ -7,7 +8,7 @@ import type { StoreContext } from '../core/context.ts';
 import { refuseOnHold } from '../retention/hold.ts';
 import { queueForIndex } from '../search/queue.ts';
 import { ticketKey } from '../ticket/row.ts';
-import type { ImportedTicketRow, ImportSummary, TicketImportRepository } from './port.ts';
+import type { ImportContent, ImportedTicketRow, ImportSummary } from './port.ts';
 
 const maxListed = 200;
 
@@ -43,12 +44,9 @@ const lastActions = async (
   return new Map((await found.toArray()).map(({ _id, seq }) => [_id, seq]));
 };
 
-export const withdrawals = ({
-  rows,
-  transact,
-  now,
-}: StoreContext): Pick<TicketImportRepository, 'list' | 'content' | 'withdraw'> => ({
-  list: ({ tenant }) =>
+export const withdrawals = ({ rows, transact, now }: StoreContext) => ({
+  /** The newest 200. */
+  list: ({ tenant }: Scope): Promise<ImportSummary[]> =>
     rows.importedTickets
       .aggregate<ImportSummary>([
         { $match: { tenant, 'import.id': { $exists: true } } },
@@ -66,7 +64,8 @@ export const withdrawals = ({
       ])
       .toArray(),
 
-  async content({ tenant }, importId) {
+  /** What a withdrawal would change. @throws DomainError `retention.onHold` if it would delete history under a legal hold. */
+  async content({ tenant }: Scope, importId: string): Promise<ImportContent> {
     const all = await rows.importedTickets
       .find({ tenant, 'import.id': importId })
       .sort({ no: 1 })
@@ -93,7 +92,8 @@ export const withdrawals = ({
     };
   },
 
-  withdraw: (scope, importId, numbers, reason) =>
+  /** Frees these tickets' old IDs for another import, and deletes those that were imported as closed. One transaction. */
+  withdraw: (scope: Scope, importId: string, numbers: string[], reason: string): Promise<void> =>
     transact(async (session) => {
       const { tenant } = scope;
       const own = { tenant, 'import.id': importId, no: { $in: numbers } };

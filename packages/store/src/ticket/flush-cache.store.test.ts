@@ -7,7 +7,7 @@ import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase, releaseDatabases } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { TicketFlush } from '../ports.ts';
+import type { TicketFlush } from './port.ts';
 
 let one: Store;
 let other: Store;

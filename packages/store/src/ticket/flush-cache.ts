@@ -2,7 +2,7 @@
  * Caches each ticket's last write, so that the next flush needs no read. A stale entry makes the write fail: newer
  * events collide on their ids, and a missing row is not matched.
  */
-import type { TicketFlush } from '../ports.ts';
+import type { TicketFlush } from './port.ts';
 
 /** The row's revision and the head of its audit stream. */
 export type LastWrite = { rev: number; seq: number; hash: string };

@@ -1,6 +1,5 @@
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { TicketRepository } from '../ports.ts';
 
 /** The ticket that a merged or refiled one continues in. */
 export const continuedAs = ({ merged, refiledAs }: TicketRecord): string | undefined =>
@@ -8,7 +7,7 @@ export const continuedAs = ({ merged, refiledAs }: TicketRecord): string | undef
 
 /** The ticket itself, or the last of those that continue it. */
 export const ticketGoingOn = async (
-  tickets: Pick<TicketRepository, 'get'>,
+  tickets: { get(scope: Scope, no: string): Promise<{ record: TicketRecord } | undefined> },
   scope: Scope,
   no: string,
 ): Promise<TicketRecord | undefined> => {

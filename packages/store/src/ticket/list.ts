@@ -11,8 +11,8 @@ import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
 import { cachedByVersion } from '../core/lru-cache.ts';
 import { reach } from '../core/reach.ts';
-import type { TicketFilter } from '../ports.ts';
 import { ticketNo } from './number.ts';
+import type { TicketFilter } from './port.ts';
 import { ofSiteContact, staffOnlyTickets } from './readers.ts';
 import { type TicketRow, ticketKey } from './row.ts';
 

@@ -1,12 +1,12 @@
 import { systemActor } from '@perennial/domain/scope/rules';
 import { openedEvent } from '@perennial/domain/ticket/open';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { reserveAll } from '../entitlement/reserve.ts';
 import { queueForIndex } from '../search/queue.ts';
 import { entriesOf } from './audit-entry.ts';
 import { raiseCounter } from './number.ts';
-import type { TicketRepository } from './port.ts';
 import { positionAt } from './position.ts';
 import { rowOf } from './row.ts';
 import type { TicketDeps } from './ticket-deps.ts';
@@ -14,8 +14,8 @@ import { eventRowOf } from './write-events.ts';
 
 /** The workflow's input does not say who opened the ticket, so the recovered event names the system. */
 export const recoverOpening =
-  (store: StoreContext, deps: TicketDeps): TicketRepository['recoverOpening'] =>
-  async (record, workflowId) => {
+  (store: StoreContext, deps: TicketDeps) =>
+  async (record: TicketRecord, workflowId: string): Promise<void> => {
     const { rows, transact, now } = store;
     const contractOf = await deps.contractOf([record]);
     const requestId = 'recovered-from-workflow';

@@ -1,28 +1,31 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
+import type { SiteChange } from '@perennial/domain/ticket/context/rules';
+import { attachmentsOf, type MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
+import type { TicketDeadline } from '@perennial/domain/ticket/scheduling/rules';
 import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
 import { rowsById, sharedRead } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import { erasedFromFlush } from '../erasure/open-tickets.ts';
-import type { TicketRepository } from '../ports.ts';
 import { withReferenceData } from '../reference/unit.ts';
-import { readSiteContext } from '../site/context.ts';
-import { readSiteHistory } from '../site/history.ts';
+import { readSiteContext, type SiteContext, type SiteContextQuery } from '../site/context.ts';
+import { type HistoryQuery, readSiteHistory } from '../site/history.ts';
 import { claimKey, releaseKey } from './claim-key.ts';
 import { claimMerge } from './claim-merge.ts';
-import { countGuesses } from './count-guesses.ts';
+import { countGuesses, type GuessCount } from './count-guesses.ts';
 import { flushTicket } from './flush.ts';
 import { flushCache } from './flush-cache.ts';
 import { listTickets } from './list.ts';
 import { numberAllocator } from './number.ts';
 import { openTicket, requestKey } from './open.ts';
+import type { TicketFlush } from './port.ts';
 import { settled } from './position.ts';
 import { readableAmong, readableBy, staffOnlyTickets } from './readers.ts';
 import { recoverOpening } from './recover-opening.ts';
@@ -33,7 +36,7 @@ import type { TicketDeps } from './ticket-deps.ts';
 const shownTo = ({ customer }: Scope, event: TicketEvent): TicketEvent =>
   customer === undefined ? event : eventForCustomer(event);
 
-export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketRepository => {
+export const ticketRepository = (store: StoreContext, deps: TicketDeps) => {
   const { rows, now } = store;
   const requestRow = rowsById((ids) => rows.requests.find({ _id: { $in: ids } }).toArray());
   const ticketRow = rowsById((ids) => rows.tickets.find({ _id: { $in: ids } }).toArray());
@@ -64,31 +67,59 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
   const lastWrites = flushCache();
   const [flush, withoutErased] = [flushTicket(store, deps, lastWrites), erasedFromFlush(store)];
   return {
+    /** The numbers of the tickets that were refiled, merged into a refiled one, or withdrawn with their import. */
     staffOnly: sharedRead((tenant: string) => staffOnlyTickets(rows, tenant)),
+    /** Allocates the tenant's next number, from 1001, outside any transaction. Gaps are allowed. */
     nextNumber: numberAllocator(store),
     open: openTicket(store, deps, lastWrites),
+    /** Stores the opening of a ticket that only its workflow knows. Notifies nobody; does nothing if the ticket exists. */
     recoverOpening: recoverOpening(store, deps),
-    async findRequest(scope, key) {
+    /** The request first made with this Idempotency-Key in the last 30 days. */
+    async findRequest(scope: Scope, key: string): Promise<{ bodyHash: string; no: string } | undefined> {
       const row = await requestRow(requestKey(scope, key));
       return row ? { bodyHash: row.bodyHash, no: row.no } : undefined;
     },
-    rankAtDeadline: ({ tenant, no, level, at }) =>
+    /** The ticket's position, from 0, among all vendors' tickets of its level that have this next deadline. */
+    rankAtDeadline: ({ tenant, no, level, at }: TicketDeadline): Promise<number> =>
       store.rows.tickets.countDocuments({
         level,
         'record.nextDeadline': at,
         _id: { $lt: ticketKey(tenant, no) },
       }),
+    /**
+     * Binds a key to one command body for 30 days. Idempotent. Returns whether the key is new.
+     * @throws DomainError `idempotency.conflict` if it is bound to another body.
+     */
     claimKey: claimKey(store),
+    /** Notes that `no` is being merged into `into`. Returns false if the merges under way lead from there back to it. */
     claimMerge: claimMerge(store),
+    /** Releases the key of a refused command, unless it has since been bound to another body. */
     releaseKey: releaseKey(store),
-    flush: (given) => withReferenceData(async () => flush(await withoutErased(given))),
+    /**
+     * Row and events in one transaction. Scope-free: the record carries its tenant. Returns the record if it was written.
+     * @throws ForeignRecord if the store has another ticket under this number.
+     */
+    flush: (given: TicketFlush): Promise<{ written: number; stale: boolean; record?: TicketRecord }> =>
+      withReferenceData(async () => flush(await withoutErased(given))),
+    /** Undefined when absent or outside the scope. Looks in the archive too. */
     get: find,
+    /** Whether `get` would return this ticket, which was read for the vendor. */
     isReadable,
     list: listTickets(store),
-    siteContext: (tenant, site, query) => readSiteContext(rows, { tenant, site }, query),
-    changesAt: (tenant, site, query) => readSiteHistory(rows, { tenant, site }, query),
-    countGuesses: (tenant, since) => countGuesses(rows, tenant, since),
-    async timeline(scope, no, { limit, cursor }) {
+    /** Scope-free. What a new ticket notes of its site. */
+    siteContext: (tenant: string, site: string, query: SiteContextQuery): Promise<SiteContext> =>
+      readSiteContext(rows, { tenant, site }, query),
+    /** Scope-free. The site's changes, upgrades, migrations and tickets' fixes, newest first. */
+    changesAt: (tenant: string, site: string, query: HistoryQuery): Promise<SiteChange[]> =>
+      readSiteHistory(rows, { tenant, site }, query),
+    /** Scope-free. What became of the guesses about the tickets that were opened since then. */
+    countGuesses: (tenant: string, since: number): Promise<GuessCount[]> => countGuesses(rows, tenant, since),
+    /** A customer gets the public events, without their internal text. */
+    async timeline(
+      scope: Scope,
+      no: string,
+      { limit, cursor }: { limit: number; cursor?: string },
+    ): Promise<Page<TicketEvent>> {
       return readPage(rows.events, {
         filter: { ...(await eventsOf(scope, [no])), seq: { $gt: numberCursor(cursor) ?? 0 } },
         sort: { seq: 1, _id: 1 },
@@ -98,7 +129,12 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
       });
     },
 
-    async eventsOf(scope, numbers, kinds) {
+    /** The events of these kinds, by ticket number. */
+    async eventsOf(
+      scope: Scope,
+      numbers: string[],
+      kinds: TicketEvent['kind'][],
+    ): Promise<Map<string, TicketEvent[]>> {
       const found = await rows.events
         .find({ ...(await eventsOf(scope, numbers)), 'event.kind': { $in: kinds } })
         .toArray();
@@ -110,19 +146,22 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
       );
     },
 
-    async attachment(scope, no, sha256) {
+    /** A file on one of the ticket's messages that the scope may read. */
+    async attachment(scope: Scope, no: string, sha256: string): Promise<MessageAttachment | undefined> {
       const row = await rows.events.findOne({
         ...(await eventsOf(scope, [no])),
         'event.data.attachments.sha256': sha256,
       });
       return row ? attachmentsOf(row.event).find((file) => file.sha256 === sha256) : undefined;
     },
-    async tags({ tenant, customer }) {
+    /** The tags of tickets that are not archived, sorted. None for a customer. */
+    async tags({ tenant, customer }: Scope): Promise<string[]> {
       if (customer !== undefined) return [];
       const tags = await rows.tickets.distinct('tags', { tenant });
       return tags.filter((tag) => typeof tag === 'string').sort();
     },
-    async findByFingerprint(scope, fingerprint) {
+    /** The open ticket of an alert's fingerprint. */
+    async findByFingerprint(scope: Scope, fingerprint: string): Promise<TicketRecord | undefined> {
       const found = await rows.tickets
         .find({ tenant: scope.tenant, fingerprint })
         .sort({ number: -1 })
@@ -130,10 +169,17 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
       const open = found.find(({ state }) => !isEnded(state));
       return (await visible(scope, open))?.record;
     },
-    followUpOf: async ({ tenant, no }) =>
+    /** The newest ticket that continues an ended one, unless it is archived. */
+    followUpOf: async ({ tenant, no }: TicketRecord): Promise<TicketRecord | undefined> =>
       (await rows.tickets.findOne({ tenant, 'record.followUpOf': no }, { sort: { number: -1 } }))?.record,
-    sameOutage: (ticket, at) => sameOutage(rows, ticket, at),
-    async changedSince(scope, since, limit) {
+    /** The site's other unresolved tickets that reported an outage around `at`, oldest first. */
+    sameOutage: (ticket: TicketRecord, at: number): Promise<TicketRecord[]> => sameOutage(rows, ticket, at),
+    /** Records changed after `since` (a change position), oldest first, for live boards. */
+    async changedSince(
+      scope: Scope,
+      since: number,
+      limit: number,
+    ): Promise<{ record: TicketRecord; position: number }[]> {
       const own = {
         tenant: scope.tenant,
         ...(await readableBy(rows, scope)),
@@ -156,8 +202,11 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
         position,
       }));
     },
-    async dropOpen(tenant) {
+    /** Deletes the read model of the tenant's open tickets, keeping their timelines and audit trail. */
+    async dropOpen(tenant: string): Promise<number> {
       return (await rows.tickets.deleteMany({ tenant })).deletedCount;
     },
   };
 };
+
+export type TicketRepository = ReturnType<typeof ticketRepository>;

@@ -1,4 +1,4 @@
-import type { CalendarRepository } from '../calendar/port.ts';
+import type { CalendarRepository } from '../calendar/repository.ts';
 import type { Delivery } from '../delivery/port.ts';
 import type { Notice } from '../notice/port.ts';
 import type { KnownContracts } from './known-contracts.ts';

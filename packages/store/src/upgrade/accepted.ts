@@ -1,15 +1,20 @@
 import { revealedEvent } from '@perennial/domain/audit/personal';
 import { memberOf } from '@perennial/domain/input/salvage';
+import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { StoreContext } from '../core/context.ts';
-import type { UpgradeRepository } from './port.ts';
 
 /** An erased text is returned as an empty one. */
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 
 /** The upgrade's record does not keep its acceptances; its audit events do. */
 export const readAccepted =
-  ({ rows }: StoreContext): UpgradeRepository['accepted'] =>
-  async ({ tenant, no }) => {
+  ({ rows }: StoreContext) =>
+  async ({
+    tenant,
+    no,
+  }: Pick<UpgradeRecord, 'tenant' | 'no'>): Promise<
+    Record<'finding' | 'evidence' | 'by' | 'at' | 'reason', string>[]
+  > => {
     const found = rows.audit.find({ tenant, 'stream': `upgrade/${no}`, 'event.action': 'upgrade.accepted' });
     return (await found.sort({ seq: 1, _id: 1 }).toArray()).map(({ event, personal = [] }) => {
       const { changes, actor, at, reason } = revealedEvent(event, personal);

@@ -3,7 +3,6 @@ import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { wasSigned } from '@perennial/domain/upgrade/run/was-signed';
 import type { StoreContext } from '../core/context.ts';
 import { siteKey } from '../site-upgrade/row.ts';
-import type { UpgradeRepository } from './port.ts';
 
 /** The customer's owner has allowed a scratch rehearsal of this plan at the site, and it has not ended. */
 const mayCopy = ({ phase, outcome, terms, approvals }: UpgradeRecord, hash: string, site: string): boolean =>
@@ -14,9 +13,10 @@ const mayCopy = ({ phase, outcome, terms, approvals }: UpgradeRecord, hash: stri
     ({ gate, state, planHash }) => gate === 'scratch' && state === 'executing' && planHash === hash,
   );
 
+/** Scope-free. Whether a site may be worked on by this plan: it is signed, or the site is where it is rehearsed. */
 export const mayFollow =
-  ({ rows }: StoreContext): UpgradeRepository['mayFollow'] =>
-  async (tenant, hash, site) => {
+  ({ rows }: StoreContext) =>
+  async (tenant: string, hash: string, site: string): Promise<boolean> => {
     const asked = await rows.upgrades.find({ tenant, 'record.approvals.planHash': hash }).toArray();
     if (asked.some(({ record }) => wasSigned(record, hash))) return true;
     if (asked.some(({ record }) => mayCopy(record, hash, site))) return true;

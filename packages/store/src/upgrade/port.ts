@@ -1,11 +1,8 @@
 import type { ReleaseRef } from '@perennial/domain/release/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
-import type { PlanWarnings } from '@perennial/domain/upgrade/check/warnings';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { UpgradeEvent, UpgradeRecord, UpgradeState } from '@perennial/domain/upgrade/run/rules';
-import type { Page } from '../core/page.ts';
 import type { Delivery } from '../delivery/port.ts';
-import type { FlowOpened, PlanText, RestoreHolds, StoredText } from '../flow/port.ts';
+import type { PlanText, StoredText } from '../flow/port.ts';
 
 export type UpgradePlanDraft = PlanText<UpgradePlan>;
 export type StoredUpgradePlan = StoredText<UpgradePlan>;
@@ -44,39 +41,3 @@ export type UpgradeFilter = {
   limit: number;
   cursor?: string;
 };
-
-export interface UpgradeRepository extends RestoreHolds {
-  /** Allocates the tenant's next number, from `U-1001`, outside any transaction. Gaps are allowed. */
-  nextNumber(tenant: string): Promise<string>;
-  /** Plan, run, event, entry, request key and the start of the workflow in one transaction. @throws EntitlementsRefused */
-  open(scope: Scope, opening: UpgradeOpeningRow): Promise<FlowOpened<UpgradeRecord>>;
-  /** Stores a run's new plan, unless it already exists. */
-  putPlan(
-    scope: Scope,
-    plan: UpgradePlanDraft,
-    of: { no: string; reason: string },
-  ): Promise<StoredUpgradePlan>;
-  /**
-   * Scope-free: the caller must check access to the run.
-   * @throws Error if the plan no longer matches its hash.
-   */
-  plan(tenant: string, hash: string): Promise<StoredUpgradePlan | undefined>;
-  /** Scope-free. Whether a site may be worked on by this plan: it is signed, or the site is where it is rehearsed. */
-  mayFollow(tenant: string, hash: string, site: string): Promise<boolean>;
-  /** Scope-free, for activities. Replaces the plan's earlier warnings. */
-  noteWarnings(of: Pick<UpgradeRecord, 'tenant' | 'no'>, warnings: PlanWarnings): Promise<void>;
-  /** Warnings of each plan version, oldest first. The caller must check read access to the run. */
-  warnings(of: Pick<UpgradeRecord, 'tenant' | 'no'>): Promise<PlanWarnings[]>;
-  /** The findings of the whole upgrade that were accepted as risks, oldest first. Needs read access to the run. */
-  accepted(
-    of: Pick<UpgradeRecord, 'tenant' | 'no'>,
-  ): Promise<Record<'finding' | 'evidence' | 'by' | 'at' | 'reason', string>[]>;
-  /** Scope-free: the record carries its tenant. Idempotent. */
-  flush(flush: UpgradeFlush): Promise<void>;
-  /** Undefined if absent or out of scope. Customers see only upgrades that affect them alone. */
-  get(scope: Scope, no: string): Promise<UpgradeRecord | undefined>;
-  /** Newest first. */
-  list(scope: Scope, filter: UpgradeFilter): Promise<Page<UpgradeRecord>>;
-  /** Deletes the read model of the tenant's open runs, keeping plans, sites and the audit trail. */
-  dropOpen(tenant: string): Promise<number>;
-}

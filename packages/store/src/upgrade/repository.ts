@@ -1,32 +1,47 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
 import { releaseId } from '@perennial/domain/release/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
+import type { Page } from '../core/page.ts';
 import { inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import type { Meter } from '../entitlement/meter.ts';
 import { flushFlow } from '../flow/flush.ts';
 import { openFlow } from '../flow/open.ts';
 import { addPlan, readPlan } from '../flow/plans.ts';
+import type { FlowOpened } from '../flow/port.ts';
 import { restoreHolds } from '../flow/restore-hold.ts';
 import { numberAllocator } from '../ticket/number.ts';
 import { readAccepted } from './accepted.ts';
 import { mayFollow } from './may-follow.ts';
 import { insertEntry, noteUpgrade } from './note-change.ts';
 import { upgradePlans } from './plans.ts';
-import type { UpgradeRepository } from './port.ts';
+import type {
+  StoredUpgradePlan,
+  UpgradeFilter,
+  UpgradeFlush,
+  UpgradeOpeningRow,
+  UpgradePlanDraft,
+} from './port.ts';
 import { refOf, rowOf, upgradeKey } from './row.ts';
 import { settleUpgrade, workOf } from './settle.ts';
 import { noteWarnings, readWarnings } from './warnings.ts';
 
-export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRepository => {
+export const upgradeRepository = (store: StoreContext, meter: Meter) => {
   const { rows, transact, now } = store;
   const allocate = numberAllocator(store, 'upgrade');
   const kind = upgradePlans(rows);
   return {
     ...restoreHolds(store, 'upgrade'),
-    nextNumber: async (tenant) => `U-${await allocate(tenant)}`,
-    open: (scope, { plan, record, event, request, entry, customers = [], sites }) =>
+    /** Allocates the tenant's next number, from `U-1001`, outside any transaction. Gaps are allowed. */
+    nextNumber: async (tenant: string): Promise<string> => `U-${await allocate(tenant)}`,
+    /** Plan, run, event, entry, request key and the start of the workflow in one transaction. @throws EntitlementsRefused */
+    open: (
+      scope: Scope,
+      { plan, record, event, request, entry, customers = [], sites }: UpgradeOpeningRow,
+    ): Promise<FlowOpened<UpgradeRecord>> =>
       openFlow(store, scope, {
         plan,
         record,
@@ -42,18 +57,31 @@ export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRep
           if (entry) await insertEntry(rows, session, scope, record, { ...entry, plan: plan.plan });
         },
       }),
-    putPlan: (scope, plan, { no, reason }) =>
+    /** Stores a run's new plan, unless it already exists. */
+    putPlan: (
+      scope: Scope,
+      plan: UpgradePlanDraft,
+      { no, reason }: { no: string; reason: string },
+    ): Promise<StoredUpgradePlan> =>
       transact(async (session) => {
         const run = await rows.upgrades.findOne({ _id: upgradeKey(scope.tenant, no) }, { session });
         if (!run) throw new Error(`a plan for ${no}, which is not there`);
         return addPlan(rows, session, kind, scope, plan, { customer: run.customer, no, at: now(), reason });
       }),
-    plan: (tenant, hash) => readPlan(kind, tenant, hash),
+    /**
+     * Scope-free: the caller must check access to the run.
+     * @throws Error if the plan no longer matches its hash.
+     */
+    plan: (tenant: string, hash: string): Promise<StoredUpgradePlan | undefined> =>
+      readPlan(kind, tenant, hash),
     mayFollow: mayFollow(store),
+    /** Scope-free, for activities. Replaces the plan's earlier warnings. */
     noteWarnings: noteWarnings(store),
     warnings: readWarnings(store),
+    /** The findings of the whole upgrade that were accepted as risks, oldest first. Needs read access to the run. */
     accepted: readAccepted(store),
-    async flush({ workflowId, runId, record, events, deliveries, contiguous }) {
+    /** Scope-free: the record carries its tenant. Idempotent. */
+    async flush({ workflowId, runId, record, events, deliveries, contiguous }: UpgradeFlush): Promise<void> {
       const isAsked = events.some((event) => event.kind === 'approval-requested');
       const stored =
         isAsked || record.outcome ? await readPlan(kind, record.tenant, record.planHash) : undefined;
@@ -72,13 +100,18 @@ export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRep
         },
       });
     },
-    async get(scope, no) {
+    /** Undefined if absent or out of scope. Customers see only upgrades that affect them alone. */
+    async get(scope: Scope, no: string): Promise<UpgradeRecord | undefined> {
       const { tenant, customer } = scope;
       const row = await rows.upgrades.findOne({ _id: upgradeKey(tenant, no) });
       const own = row && (customer === undefined || row.customer === customer);
       return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
     },
-    async list(scope, { state, open, release, withShared, limit, cursor }) {
+    /** Newest first. */
+    async list(
+      scope: Scope,
+      { state, open, release, withShared, limit, cursor }: UpgradeFilter,
+    ): Promise<Page<UpgradeRecord>> {
       const own = reach(scope, 'upgrade.read');
       if (!own) return { items: [] };
       const shared =
@@ -104,7 +137,8 @@ export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRep
         cursorKey: (row) => row.position,
       });
     },
-    async dropOpen(tenant) {
+    /** Deletes the read model of the tenant's open runs, keeping plans, sites and the audit trail. */
+    async dropOpen(tenant: string): Promise<number> {
       const { deletedCount } = await rows.upgrades.deleteMany({ tenant, open: true });
       return deletedCount;
     },

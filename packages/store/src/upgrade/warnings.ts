@@ -1,16 +1,17 @@
 import { systemActor } from '@perennial/domain/scope/rules';
+import type { PlanWarnings } from '@perennial/domain/upgrade/check/warnings';
+import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
-import type { UpgradeRepository } from './port.ts';
 import { upgradeKey } from './row.ts';
 
 const actor = { id: systemActor.id, kind: systemActor.kind } as const;
 
 /** The audit trail records the hash, so that tampering with what signers saw is detectable. */
 export const noteWarnings =
-  ({ rows, transact }: StoreContext): UpgradeRepository['noteWarnings'] =>
-  ({ tenant, no }, warnings) =>
+  ({ rows, transact }: StoreContext) =>
+  ({ tenant, no }: Pick<UpgradeRecord, 'tenant' | 'no'>, warnings: PlanWarnings): Promise<void> =>
     transact(async (session) => {
       const run = await rows.upgrades.findOne({ _id: upgradeKey(tenant, no) }, { session });
       const _id = `${upgradeKey(tenant, no)}/${warnings.planHash}`;
@@ -34,9 +35,10 @@ export const noteWarnings =
       ]);
     });
 
+/** Warnings of each plan version, oldest first. The caller must check read access to the run. */
 export const readWarnings =
-  ({ rows }: StoreContext): UpgradeRepository['warnings'] =>
-  async ({ tenant, no }) => {
+  ({ rows }: StoreContext) =>
+  async ({ tenant, no }: Pick<UpgradeRecord, 'tenant' | 'no'>): Promise<PlanWarnings[]> => {
     const found = await rows.upgradeWarnings.find({ tenant, no }).toArray();
     return found
       .map((row) => row.warnings)

@@ -1,16 +1,15 @@
 import { webhookRow } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import { registerKey } from '../register/references.ts';
 import { writeRow } from '../register/write-row.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import { atBoot, noteSecret } from './note.ts';
-import type { WebhookRepository } from './port.ts';
+import type { NewSecret, SignedTarget } from './port.ts';
 import { isClear, newSecret, secretSealer, withoutSecret } from './sealed.ts';
 
-export const webhookRepository = (
-  { rows, transact, now }: StoreContext,
-  wrapper: Wrapper | undefined,
-): WebhookRepository => {
+/** The secrets of webhooks: kept under the master key, apart from what the register shows. */
+export const webhookRepository = ({ rows, transact, now }: StoreContext, wrapper: Wrapper | undefined) => {
   const sealer = secretSealer(wrapper);
   const sealOne = (_id: string): Promise<boolean> =>
     transact(async (session) => {
@@ -28,14 +27,20 @@ export const webhookRepository = (
       return true;
     });
   return {
-    async target(tenant, id) {
+    /** Of an active webhook, for the process that delivers; no service may answer it. @throws Error when a secret does not fit the master key. */
+    async target(tenant: string, id: string): Promise<SignedTarget | undefined> {
       const found = await rows.registers.findOne({ _id: registerKey(tenant, 'webhooks', id) });
       const sealed = found && sealer.of(found);
       if (!found || !sealed || found.tenant !== tenant) return undefined;
       const { url, active } = webhookRow.parse(withoutSecret(found.row));
       return active ? { url, secrets: sealer.valid(found, sealed, now()) } : undefined;
     },
-    rotate: (scope, id, { reason, overlapMs }) =>
+    /** Another secret; the one before signs too for `overlapMs`. Undefined when there is no such webhook. */
+    rotate: (
+      scope: Scope,
+      id: string,
+      { reason, overlapMs }: { reason: string; overlapMs: number },
+    ): Promise<NewSecret | undefined> =>
       transact(async (session) => {
         const _id = registerKey(scope.tenant, 'webhooks', id);
         const found = await rows.registers.findOne({ _id }, { session });
@@ -50,7 +55,8 @@ export const webhookRepository = (
         await noteSecret({ rows, now }, session, scope, next, change);
         return { secret, ...(old && overlapMs > 0 ? { earlierUntil: at + overlapMs } : {}) };
       }),
-    disable: (scope, id, reason) =>
+    /** Sets `active` to false, with an audit event. Returns false if it is absent or already disabled. */
+    disable: (scope: Scope, id: string, reason: string): Promise<boolean> =>
       transact(async (session) => {
         const found = await rows.registers.findOne(
           { _id: registerKey(scope.tenant, 'webhooks', id) },
@@ -69,7 +75,8 @@ export const webhookRepository = (
         await writeRow(rows, session, { next, old: { ...found, row }, by: scope, at: now(), reason });
         return true;
       }),
-    async sealClear() {
+    /** Seals what an earlier release left in the clear, of every tenant; answers how many rows it sealed. */
+    async sealClear(): Promise<number> {
       const all = await rows.registers.find({ register: 'webhooks' }).toArray();
       let count = 0;
       for (const row of all) if (isClear(row) && (await sealOne(row._id))) count += 1;

@@ -6,38 +6,26 @@ import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import type { KfSync } from './row.ts';
 
-export interface WecomCallbackRepository {
-  /** The ids of the people who have this WeCom user id, in any case. */
-  peopleWith(tenant: string, userId: string): Promise<string[]>;
-  isHandled(signature: string): Promise<boolean>;
-  handled(signature: string, expiresAt: number): Promise<void>;
-  /** Makes the account's sync due now. */
-  requestSync(ref: ChannelRef, token?: string): Promise<void>;
-  /** Adds a sync for each account that has none, so that messages are fetched even if no callback arrives. */
-  ensureSyncs(refs: readonly ChannelRef[]): Promise<void>;
-  dueSyncs(): Promise<KfSync[]>;
-  /** It stays due if a callback has arrived since it was read. */
-  reschedule(sync: KfSync, next: { dueAt: number; failures: number }): Promise<void>;
-  removeSync(ref: ChannelRef): Promise<void>;
-}
-
 const keyOf = ({ tenant, id }: ChannelRef): string => `${tenant}/${id}`;
 const answerOf = (signature: string) => ({ _id: hashOf(`wecom ${signature}`) });
 
-export const wecomCallbackRepository = ({ rows, now }: StoreContext): WecomCallbackRepository => ({
-  peopleWith(tenant, userId) {
+export const wecomCallbackRepository = ({ rows, now }: StoreContext) => ({
+  /** The ids of the people who have this WeCom user id, in any case. */
+  peopleWith(tenant: string, userId: string): Promise<string[]> {
     const pattern = new RegExp(`^${escapeRegExp(userId)}$`, 'i');
     return rows.registers.distinct('id', { tenant, 'register': 'people', 'row.contacts.wecom': pattern });
   },
-  isHandled: async (signature) => (await rows.usedAnswers.findOne(answerOf(signature))) !== null,
-  async handled(signature, expiresAt) {
+  isHandled: async (signature: string): Promise<boolean> =>
+    (await rows.usedAnswers.findOne(answerOf(signature))) !== null,
+  async handled(signature: string, expiresAt: number): Promise<void> {
     await rows.usedAnswers.updateOne(
       answerOf(signature),
       { $set: { forgetAt: new Date(expiresAt) } },
       { upsert: true },
     );
   },
-  async requestSync({ tenant, id }, value) {
+  /** Makes the account's sync due now. */
+  async requestSync({ tenant, id }: ChannelRef, value?: string): Promise<void> {
     await rows.kfSyncs.updateOne(
       { _id: keyOf({ tenant, id }) },
       {
@@ -48,7 +36,8 @@ export const wecomCallbackRepository = ({ rows, now }: StoreContext): WecomCallb
       { upsert: true },
     );
   },
-  async ensureSyncs(refs) {
+  /** Adds a sync for each account that has none, so that messages are fetched even if no callback arrives. */
+  async ensureSyncs(refs: readonly ChannelRef[]): Promise<void> {
     for (const { tenant, id } of refs)
       await rows.kfSyncs.updateOne(
         { _id: keyOf({ tenant, id }) },
@@ -56,11 +45,12 @@ export const wecomCallbackRepository = ({ rows, now }: StoreContext): WecomCallb
         { upsert: true },
       );
   },
-  dueSyncs: () => rows.kfSyncs.find({ dueAt: { $lte: now() } }).toArray(),
-  async reschedule(sync, next) {
+  dueSyncs: (): Promise<KfSync[]> => rows.kfSyncs.find({ dueAt: { $lte: now() } }).toArray(),
+  /** It stays due if a callback has arrived since it was read. */
+  async reschedule(sync: KfSync, next: { dueAt: number; failures: number }): Promise<void> {
     await rows.kfSyncs.updateOne({ _id: keyOf(sync), requests: sync.requests }, { $set: next });
   },
-  async removeSync(ref) {
+  async removeSync(ref: ChannelRef): Promise<void> {
     await rows.kfSyncs.deleteOne({ _id: keyOf(ref) });
   },
 });

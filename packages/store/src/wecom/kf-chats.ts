@@ -3,17 +3,6 @@ import { type KfSlot, kfWindow } from '@perennial/domain/notice/limits';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 
-export interface KfChatRepository {
-  /** The customer wrote, which allows five more messages. Queues the last answers that found no way to them again. */
-  heard(
-    ref: { tenant: string; id: string },
-    message: { id: string; user: string; at: number },
-  ): Promise<void>;
-  /** A delivery that asks again gets the same slot. */
-  takeSlot(tenant: string, user: string, delivery: string): Promise<KfSlot>;
-  deliveryOf(tenant: string, user: string, msgid: string): Promise<string | undefined>;
-}
-
 /** A failure is reported within the three days for which WeCom keeps events. */
 const keepMs = kfWindow.ms + 3 * 86_400_000;
 const keepSent = 50;
@@ -22,8 +11,12 @@ const maxResent = 3;
 
 const idOf = (tenant: string, user: string): string => `${tenant}/${hashOf(user)}`;
 
-export const kfChatRepository = ({ rows, transact, now }: StoreContext): KfChatRepository => ({
-  heard: ({ tenant, id: channel }, { id, user, at }) =>
+export const kfChatRepository = ({ rows, transact, now }: StoreContext) => ({
+  /** The customer wrote, which allows five more messages. Queues the last answers that found no way to them again. */
+  heard: (
+    { tenant, id: channel }: { tenant: string; id: string },
+    { id, user, at }: { id: string; user: string; at: number },
+  ): Promise<void> =>
     transact(async (session) => {
       const _id = idOf(tenant, user);
       const row = await rows.kfChats.findOne({ _id }, { session });
@@ -49,7 +42,8 @@ export const kfChatRepository = ({ rows, transact, now }: StoreContext): KfChatR
           { session },
         );
     }),
-  takeSlot: (tenant, user, delivery) =>
+  /** A delivery that asks again gets the same slot. */
+  takeSlot: (tenant: string, user: string, delivery: string): Promise<KfSlot> =>
     transact(async (session): Promise<KfSlot> => {
       const _id = idOf(tenant, user);
       const row = await rows.kfChats.findOne({ _id }, { session });
@@ -65,7 +59,7 @@ export const kfChatRepository = ({ rows, transact, now }: StoreContext): KfChatR
       }
       return { channel: row.channel, msgid, isLast: used.indexOf(msgid) === kfWindow.count - 1 };
     }),
-  async deliveryOf(tenant, user, msgid) {
+  async deliveryOf(tenant: string, user: string, msgid: string): Promise<string | undefined> {
     const row = await rows.kfChats.findOne({ _id: idOf(tenant, user) });
     return row?.sent.find((one) => one.msgid === msgid)?.delivery;
   },

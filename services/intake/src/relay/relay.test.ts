@@ -1,5 +1,6 @@
 import { createLogger } from '@perennial/service-kit/logger';
-import type { StartOutbox, StartRow } from '@perennial/store/ports';
+import type { StartRow } from '@perennial/store/start/port';
+import type { StartOutbox } from '@perennial/store/start/repository';
 import { expect, test } from 'vitest';
 import { type RelayDeps, relayOnce, runRelay } from './relay.ts';
 

@@ -6,7 +6,8 @@ import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { inSpan, workflowIdAttribute } from '@perennial/service-kit/tracing';
 import type { DueJob } from '@perennial/store/job/repository';
-import type { PlatformStore, StartRow } from '@perennial/store/ports';
+import type { PlatformStore } from '@perennial/store/open';
+import type { StartRow } from '@perennial/store/start/port';
 
 export type RelayDeps = {
   store: Pick<PlatformStore, 'jobs' | 'starts' | 'queues'>;

@@ -4,7 +4,7 @@ import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { nearestDueAt } from '@perennial/domain/ticket/scheduling/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import type { StartRow } from '@perennial/store/ports';
+import type { StartRow } from '@perennial/store/start/port';
 import type { DisplayOf } from '@perennial/store/vendor-display';
 import type { Temporal } from '@perennial/temporal/connect';
 import { isGone } from '@perennial/temporal/failures';

@@ -5,7 +5,7 @@ import {
   type AdministratorStore,
   notifyAdministrators,
 } from '@perennial/store/delivery/notify-administrators';
-import type { Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 
 export type DisableStore = AdministratorStore & Pick<Store, 'webhooks'>;
 

@@ -5,8 +5,8 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
 import { notify } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { assigneeOrLeads } from '@perennial/store/delivery/recipients';
-import type { Delivery } from '@perennial/store/ports';
 
 export type ErasedStore = Pick<Store, 'erasures' | 'tickets' | 'registers' | 'deliveries'>;
 

@@ -1,5 +1,5 @@
 import { waitForSlot } from '@perennial/domain/notice/limits';
-import type { Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 
 /** Counts the delivery and returns 0, or returns the milliseconds until it may be sent. */
 export type MailRate = (delivery: Delivery, now: number) => number;

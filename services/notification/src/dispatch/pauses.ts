@@ -2,8 +2,8 @@
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import { backOffMs } from '@perennial/domain/time/back-off';
 import type { Text } from '@perennial/messages/message';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { isUrgent } from '@perennial/store/delivery/urgent';
-import type { Delivery } from '@perennial/store/ports';
 
 export type Pause = {
   until: number;

@@ -9,7 +9,7 @@ import { openStore } from '@perennial/features/open-store';
 import { msg, toField } from '@perennial/messages/message';
 import { createLogger } from '@perennial/service-kit/logger';
 import { notify } from '@perennial/store/delivery/notify';
-import type { Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { httpFarSide } from '@perennial/testkit/channels/http-far-side';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';

@@ -11,7 +11,8 @@ import type { App } from '@perennial/service-kit/app';
 import { localeOf, surfaceOf } from '@perennial/service-kit/language';
 import { codeFields, instant, model, page, present } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import type { Delivery, DeliveryRepository } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
+import type { DeliveryRepository } from '@perennial/store/delivery/repository';
 import { z } from 'zod';
 
 const deliveryState = z.enum(['queued', 'sent', 'parked', 'held']);

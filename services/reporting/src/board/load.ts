@@ -2,7 +2,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { openStates } from '@perennial/domain/ticket/rules';
 import type { Store } from '@perennial/features/store';
-import type { TicketFilter } from '@perennial/store/ports';
+import type { TicketFilter } from '@perennial/store/ticket/port';
 
 /** Open tickets a board looks at; beyond it the board says that it is not complete. */
 export const boardLimit = 5_000;

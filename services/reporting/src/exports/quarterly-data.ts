@@ -9,7 +9,7 @@ import type { Store } from '@perennial/features/store';
 import { locales } from '@perennial/messages/translate';
 import { type Formatter, formatter } from '@perennial/report-layout/quarterly-report/format';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
-import type { StoredQuarterlyReport } from '@perennial/store/ports';
+import type { StoredQuarterlyReport } from '@perennial/store/quarterly-report/port';
 import type { Handler } from 'hono';
 import { z } from 'zod';
 import { quarterlySheets } from '../quarterly-report/sheets.ts';

@@ -10,7 +10,7 @@ import { count, heading, hours, money, percent, text, wallTime } from '@perennia
 import { localTitle } from '@perennial/messages/format/name';
 import { type SlaReportCode, slaReportMessages } from '@perennial/messages/sla-report';
 import type { Locale } from '@perennial/messages/translate';
-import type { EntitlementUse } from '@perennial/store/ports';
+import type { EntitlementUse } from '@perennial/store/entitlement/port';
 import type { Cell, SheetData } from 'write-excel-file/node';
 import type { CreditLine } from '../sla/credit-lines.ts';
 import type { SlaBreach, SlaReport } from '../sla/report.ts';

@@ -1,6 +1,6 @@
 import { reportedState } from '@perennial/domain/credit/dispute';
 import type { CreditState } from '@perennial/domain/credit/rules';
-import type { CreditRecord } from '@perennial/store/ports';
+import type { CreditRecord } from '@perennial/store/credit/port';
 import { iso } from '../views/instant.ts';
 
 /** A credit in a report; what it rests on, and what became of it, intake tells by its id. */

@@ -4,7 +4,7 @@ import { outcomeOf } from '@perennial/domain/attainment/attainment';
 import type { ClockFigure, Outcome } from '@perennial/domain/attainment/rules';
 import type { ClockKind } from '@perennial/domain/sla/policy/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
-import type { Page } from '@perennial/store/ports';
+import type { Page } from '@perennial/store/core/page';
 
 export type EvidenceQuery = {
   level: Level;

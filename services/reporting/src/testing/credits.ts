@@ -1,4 +1,5 @@
-import type { CreditRecord, EntitlementUse } from '@perennial/store/ports';
+import type { CreditRecord } from '@perennial/store/credit/port';
+import type { EntitlementUse } from '@perennial/store/entitlement/port';
 import { noon } from './tickets.ts';
 
 /** A credit of 200.00 CNY for a response an hour after noon. */

@@ -3,7 +3,7 @@ import { quarterlyReport } from '@perennial/domain/quarterly-report/report';
 import type { QuarterFacts } from '@perennial/domain/quarterly-report/rules';
 import { someFacts } from '@perennial/domain/quarterly-report/testing/facts';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
-import type { StoredQuarterlyReport } from '@perennial/store/ports';
+import type { StoredQuarterlyReport } from '@perennial/store/quarterly-report/port';
 
 /** The sealed report of `2026-Q1`. */
 export const aQuarter = (over: Partial<QuarterFacts> = {}): StoredQuarterlyReport => {

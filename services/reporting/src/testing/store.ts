@@ -7,13 +7,11 @@ import { requiringPlan } from '@perennial/domain/migration/report/testing/a-run'
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '@perennial/features/store';
-import type {
-  CreditRecord,
-  EntitlementUse,
-  Export,
-  StoredQuarterlyReport,
-  StoredReport,
-} from '@perennial/store/ports';
+import type { CreditRecord } from '@perennial/store/credit/port';
+import type { EntitlementUse } from '@perennial/store/entitlement/port';
+import type { Export } from '@perennial/store/export/port';
+import type { StoredReport } from '@perennial/store/migration-report/port';
+import type { StoredQuarterlyReport } from '@perennial/store/quarterly-report/port';
 import { aHealthCheck } from './a-health-check.ts';
 import { anAnnualReport } from './annual-review.ts';
 import { biRecords } from './bi.ts';

@@ -1,6 +1,6 @@
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import type { ApprovalRepository } from '@perennial/store/approval/port';
+import type { ApprovalRepository } from '@perennial/store/approval/repository';
 
 type Draft<Input> = (input: Input) => Promise<ApprovalRecord>;
 

@@ -4,8 +4,9 @@ import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennia
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import { type MailNoteSource, statementMailNote } from '@perennial/features/statement/queries/mail-note';
+import type { ApprovalRepository } from '@perennial/store/approval/repository';
 import { notify } from '@perennial/store/delivery/notify';
-import type { ApprovalRepository, Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { addresseesOf, type Registers } from './recipients.ts';
 
 export type ProjectDeps = Registers &

@@ -7,7 +7,7 @@ import { isReachable } from '@perennial/domain/notice/channel';
 import { roles as allRoles, type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Recipient } from '@perennial/store/delivery/notify';
 import { findRecipients } from '@perennial/store/delivery/recipients';
-import type { RegisterRepository } from '@perennial/store/ports';
+import type { RegisterRepository } from '@perennial/store/register/repository';
 
 export type Registers = { registers: Pick<RegisterRepository, 'people' | 'get'> };
 

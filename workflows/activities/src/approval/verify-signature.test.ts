@@ -1,7 +1,7 @@
 /** What is taken for genuine, and every way of not being it. */
 import { manifestHash } from '@perennial/domain/signature/hash';
 import { challengeTtlMs, type Manifest, type Signature } from '@perennial/domain/signature/rules';
-import type { Evidence } from '@perennial/store/ports';
+import type { Evidence } from '@perennial/store/signature/port';
 import { anApproval, aSummary } from '@perennial/testkit/flow/an-approval';
 import { aManifest, aSignatureOf, type Signing } from '@perennial/testkit/flow/sign';
 import { expect, test } from 'vitest';

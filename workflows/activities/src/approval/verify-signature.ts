@@ -5,7 +5,8 @@ import type { ApprovalRecord, Refusal, Signed } from '@perennial/domain/approval
 import { isCustomerRole } from '@perennial/domain/scope/rules';
 import { manifestHash } from '@perennial/domain/signature/hash';
 import type { Signature } from '@perennial/domain/signature/rules';
-import type { Evidence, SignatureRepository } from '@perennial/store/ports';
+import type { Evidence } from '@perennial/store/signature/port';
+import type { SignatureRepository } from '@perennial/store/signature/repository';
 
 export type VerifyDeps = { signatures: Pick<SignatureRepository, 'evidence'> };
 

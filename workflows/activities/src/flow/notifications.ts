@@ -8,8 +8,9 @@ import type { FlowEvent } from '@perennial/domain/flow/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Locale } from '@perennial/messages/translate';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { findRecipients } from '@perennial/store/delivery/recipients';
-import type { Delivery, RegisterRepository } from '@perennial/store/ports';
+import type { RegisterRepository } from '@perennial/store/register/repository';
 
 export type NotificationDeps = { registers: Pick<RegisterRepository, 'people'>; now: () => number };
 

@@ -2,7 +2,7 @@ import type { MigrationJobActivities } from '@perennial/definitions/migration-jo
 import { DomainError } from '@perennial/domain/errors';
 import type { JobAnswer } from '@perennial/domain/migration/job/answer';
 import type { JobKind, JobQuestion, Jobs } from '@perennial/domain/migration/job/rules';
-import type { MigrationJobRepository } from '@perennial/store/ports';
+import type { MigrationJobRepository } from '@perennial/store/migration-job/repository';
 import { ApplicationFailure, log } from '@temporalio/activity';
 
 type Of = { tenant: string; id: string };

@@ -3,7 +3,7 @@ import { refusals } from '@perennial/domain/migration/run/refusals/rules';
 import { riskRecord } from '@perennial/domain/migration/run/risk';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { english } from '@perennial/messages/message';
-import type { ApprovalRepository } from '@perennial/store/ports';
+import type { ApprovalRepository } from '@perennial/store/approval/repository';
 import type { StepDeps } from './deps.ts';
 
 export type RiskDeps = { approvals: Pick<ApprovalRepository, 'get'> } & Pick<StepDeps, 'planOf'>;

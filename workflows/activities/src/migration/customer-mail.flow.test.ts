@@ -3,7 +3,7 @@ import { play } from '@perennial/definitions/migration/testing/play';
 import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { openWorld } from '@perennial/features/testing/world';
 import { mayReceive } from '@perennial/store/delivery/access';
-import type { Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { afterAll, expect, test } from 'vitest';
 import { projectMigration } from './project.ts';
 

@@ -2,8 +2,9 @@ import { cutoverMailText, cutoverNewsOf } from '@perennial/compose/cutover-mail'
 import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { notify } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { siteUsers } from '@perennial/store/delivery/recipients';
-import type { Delivery, RegisterRepository } from '@perennial/store/ports';
+import type { RegisterRepository } from '@perennial/store/register/repository';
 
 type Deps = { registers: Pick<RegisterRepository, 'get' | 'people'>; now: () => number };
 

@@ -1,5 +1,5 @@
 import type { ConnectionName, Plan } from '@perennial/domain/migration/plan/rules';
-import type { MigrationReportRepository } from '@perennial/store/ports';
+import type { MigrationReportRepository } from '@perennial/store/migration-report/repository';
 
 /** Dependencies of the migration activities. */
 export type StepDeps = {

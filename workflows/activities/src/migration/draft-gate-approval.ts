@@ -18,7 +18,7 @@ import { costOfWork } from '@perennial/features/entitlement/queries/cost-of-work
 import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import { statementOf } from '@perennial/messages/statement';
 import type { Locale } from '@perennial/messages/translate';
-import type { PlatformStore } from '@perennial/store/ports';
+import type { PlatformStore } from '@perennial/store/open';
 import { registeredName } from '@perennial/store/register/name';
 import { ApplicationFailure } from '@temporalio/activity';
 import { gateApproval } from '../flow/gate-approval.ts';

@@ -3,7 +3,8 @@ import type { MigrationRecordActivities } from '@perennial/definitions/migration
 import { joined, sinceOf } from '@perennial/domain/flow/parts/rules';
 import type { MigrationEvent, MigrationEventKind } from '@perennial/domain/migration/run/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { MigrationRepository, RegisterRepository } from '@perennial/store/ports';
+import type { MigrationRepository } from '@perennial/store/migration/repository';
+import type { RegisterRepository } from '@perennial/store/register/repository';
 import { runNotifications } from '../flow/notifications.ts';
 import type { RiskDeps } from './check-risk.ts';
 import { customerMail } from './customer-mail.ts';

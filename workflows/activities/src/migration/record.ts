@@ -1,5 +1,5 @@
 import type { MigrationRecordActivities } from '@perennial/definitions/migration/activities';
-import type { Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { checkRisk } from './check-risk.ts';
 import { draftGateApproval } from './draft-gate-approval.ts';
 import { projectMigration, type RecordDeps } from './project.ts';

@@ -4,8 +4,9 @@ import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { reportMail, reportRecipients } from '@perennial/features/report/quarterly/mail';
 import { isAddressed, notify, type Recipient } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { findRecipients } from '@perennial/store/delivery/recipients';
-import type { Delivery, StoredQuarterlyReport } from '@perennial/store/ports';
+import type { StoredQuarterlyReport } from '@perennial/store/quarterly-report/port';
 import { type ReportDeps, scopeOf } from './deps.ts';
 
 type Writing = { deps: ReportDeps; scope: Scope; stored: StoredQuarterlyReport; approval: ApprovalRecord };

@@ -5,7 +5,7 @@ import {
   heldMessage,
   type RestoreHoldActivities,
 } from '@perennial/domain/flow/restore-hold/rules';
-import type { RestoreHolds } from '@perennial/store/flow/port';
+import type { RestoreHolds } from '@perennial/store/flow/restore-hold';
 import { parseWorkflowId } from '@perennial/temporal/ids';
 import { ApplicationFailure } from '@temporalio/activity';
 import { origin } from '../origin.ts';

@@ -14,7 +14,7 @@ import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { withDatabaseUrl } from '@perennial/features/product/rules/site';
 import { CodedError } from '@perennial/messages/coded-error';
 import { asText, msg, type Text } from '@perennial/messages/message';
-import type { InvariantRows } from '@perennial/store/site-upgrade/port';
+import type { InvariantRows } from '@perennial/store/site-upgrade/invariant-rows';
 import { permanentFailure } from '../flow/failure.ts';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 import { fixCoverage } from './coverage.ts';

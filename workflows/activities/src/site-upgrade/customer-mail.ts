@@ -6,8 +6,8 @@ import type { SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rule
 import { nextSlot } from '@perennial/features/upgrade/queries/slot';
 import type { Locale } from '@perennial/messages/translate';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { changeRecipients, ownersOf } from '@perennial/store/delivery/recipients';
-import type { Delivery } from '@perennial/store/ports';
 import type { SiteDeps } from './deps.ts';
 
 const addressOf = ({ id, contacts }: Recipient): string => contacts?.email?.toLowerCase() ?? id;

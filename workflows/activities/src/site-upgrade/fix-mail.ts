@@ -9,8 +9,8 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isBackOnOldVersion, type SiteEvent, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import { notify } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { everyItem } from '@perennial/store/every-item';
-import type { Delivery } from '@perennial/store/ports';
 import type { SiteDeps } from './deps.ts';
 
 type Store = SiteDeps['store'];

@@ -6,8 +6,8 @@ import type { SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rule
 import { planOfSite } from '@perennial/features/upgrade/tasks/view';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { notify } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { findRecipients } from '@perennial/store/delivery/recipients';
-import type { Delivery } from '@perennial/store/ports';
 import type { SiteDeps } from './deps.ts';
 
 /** Notifies the people of a manual step's role. Escalations also go to the leads, the author and the author's manager. */

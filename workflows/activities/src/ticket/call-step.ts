@@ -9,7 +9,7 @@ import type { Person } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { StepAudience } from '@perennial/domain/sla/policy/rules';
 import { findRecipients } from '@perennial/store/delivery/recipients';
-import type { RegisterRepository } from '@perennial/store/ports';
+import type { RegisterRepository } from '@perennial/store/register/repository';
 
 export type CallDeps = { registers: Pick<RegisterRepository, 'get' | 'people' | 'ticketStaff'> };
 

@@ -6,8 +6,8 @@ import { policies } from '@perennial/domain/approval/policies';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
 import { fixContent, fixStatement } from '@perennial/domain/ticket/fix-approval';
-import type { RegisterRepository } from '@perennial/store/ports';
 import { registeredName } from '@perennial/store/register/name';
+import type { RegisterRepository } from '@perennial/store/register/repository';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 
 export type DraftDeps = { registers: Pick<RegisterRepository, 'get'> };

@@ -1,6 +1,6 @@
 import type { TicketActivities } from '@perennial/definitions/ticket/activities';
 import { planClock } from '@perennial/domain/sla/plan';
-import type { CalendarRepository } from '@perennial/store/ports';
+import type { CalendarRepository } from '@perennial/store/calendar/repository';
 
 export type PlanDeps = { calendars: Pick<CalendarRepository, 'lookup'> };
 

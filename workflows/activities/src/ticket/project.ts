@@ -1,5 +1,6 @@
 import type { TicketActivities } from '@perennial/definitions/ticket/activities';
-import type { TicketFlush, TicketRepository } from '@perennial/store/ports';
+import type { TicketFlush } from '@perennial/store/ticket/port';
+import type { TicketRepository } from '@perennial/store/ticket/repository';
 
 export type ProjectDeps = {
   tickets: Pick<TicketRepository, 'flush'>;

@@ -2,7 +2,7 @@ import { runTicketCheck } from '@perennial/connectors/gateway/ticket-check';
 import type { ConnectorHost } from '@perennial/connectors/ports';
 import type { TicketActivities } from '@perennial/definitions/ticket/activities';
 import type { Store } from '@perennial/features/store';
-import type { RegisterRepository } from '@perennial/store/ports';
+import type { RegisterRepository } from '@perennial/store/register/repository';
 import { siteOf } from './site-of.ts';
 
 export type CheckDeps = {

@@ -3,7 +3,7 @@ import { notFound } from '@perennial/domain/errors';
 import type { Module, Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import type { RegisterRepository } from '@perennial/store/ports';
+import type { RegisterRepository } from '@perennial/store/register/repository';
 
 /** The current master data of a ticket's site and module. */
 export const siteOf = async (

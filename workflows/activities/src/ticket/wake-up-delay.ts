@@ -1,6 +1,6 @@
 import type { TicketActivities } from '@perennial/definitions/ticket/activities';
 import { maxSpreadMs } from '@perennial/domain/ticket/scheduling/rules';
-import type { TicketRepository } from '@perennial/store/ports';
+import type { TicketRepository } from '@perennial/store/ticket/repository';
 
 export type WakeUpDeps = { tickets: Pick<TicketRepository, 'rankAtDeadline'> };
 

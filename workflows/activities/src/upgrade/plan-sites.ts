@@ -7,7 +7,7 @@ import { waveTermsOf } from '@perennial/domain/upgrade/run/terms/of-plan';
 import { namedSite } from '@perennial/domain/upgrade/site/rules';
 import { divide } from '@perennial/domain/upgrade/waves/rules';
 import { english } from '@perennial/messages/message';
-import type { SitePlan } from '@perennial/store/ports';
+import type { SitePlan } from '@perennial/store/site-upgrade/port';
 import { revalidatePlan } from './check-plan.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { openUpgrade } from './open-upgrade.ts';

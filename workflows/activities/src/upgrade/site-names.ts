@@ -1,5 +1,5 @@
 import { vendorOf } from '@perennial/domain/scope/rules';
-import type { RegisterRepository } from '@perennial/store/ports';
+import type { RegisterRepository } from '@perennial/store/register/repository';
 
 /** The names of the sites that these events' reasons give by id. A run of one customer names only that customer's. */
 export const siteNamesIn = async (

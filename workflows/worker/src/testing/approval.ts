@@ -4,7 +4,7 @@ import type { ApprovalPolicy, ApprovalRecord } from '@perennial/domain/approval/
 import type { ReadEvent } from '@perennial/domain/audit/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
-import type { Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { commandApproval } from '@perennial/temporal/command-approval';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { startApproval } from '@perennial/temporal/start-approval';

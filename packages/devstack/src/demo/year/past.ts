@@ -13,8 +13,8 @@ import { type Role, type Scope, systemActor } from '@perennial/domain/scope/rule
 import type { Person } from '@perennial/domain/signature/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
+import type { ApprovalDraft } from '@perennial/store/approval/port';
 import { startOf } from '@perennial/store/contract/effective';
-import type { ApprovalDraft } from '@perennial/store/ports';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 
 export { demoTenant };

@@ -25,7 +25,7 @@ import type { App } from '@perennial/service-kit/app';
 import { parseJson, readText } from '@perennial/service-kit/body';
 import type { NoteRefusal } from '@perennial/service-kit/refusals';
 import { route } from '@perennial/service-kit/route';
-import type { SiteAgent } from '@perennial/store/ports';
+import type { SiteAgent } from '@perennial/store/agent/port';
 import type { IntakeDeps } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
 import { refusalOf } from './refusal.ts';

@@ -1,5 +1,5 @@
 import { type AgentRefusal, messageAgeMs } from '@perennial/domain/upgrade/agent/rules';
-import type { SiteAgent } from '@perennial/store/ports';
+import type { SiteAgent } from '@perennial/store/agent/port';
 import type { IntakeDeps } from '../../api-deps.ts';
 
 /** Why a correctly signed message is refused, if it is. */

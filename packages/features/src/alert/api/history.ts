@@ -1,5 +1,5 @@
 import type { Alert } from '@perennial/domain/alert/schema';
-import type { AlertEpisode } from '@perennial/store/ports';
+import type { AlertEpisode } from '@perennial/store/alert/port';
 import type { Batch } from './batch.ts';
 
 const stormWindowMs = 5 * 60_000;

@@ -1,7 +1,8 @@
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import { draftOf, historyOf, inForceAt, type Proposed } from '@perennial/store/contract/history';
+import { draftOf, historyOf, inForceAt } from '@perennial/store/contract/history';
+import { type Proposed } from '@perennial/store/contract/port';
 import { amendmentFacts } from '../../concession/actions/amendment.ts';
 import type { Amendment } from '../../concession/actions/amendment-texts.ts';
 import type { Store } from '../../store.ts';

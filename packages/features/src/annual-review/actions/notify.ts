@@ -2,8 +2,8 @@ import { highlightsOf, reportLetter } from '@perennial/compose/quarterly-report/
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { findRecipients, ownersOf } from '@perennial/store/delivery/recipients';
-import type { Delivery } from '@perennial/store/ports';
 import type { JobDeps } from '../../background.ts';
 import { byEmail } from '../../report/link/url.ts';
 import { annualMessages, annualWords } from '../messages.ts';

@@ -6,8 +6,8 @@ import { article as en } from '@perennial/messages/en/records/article';
 import { defineMessages } from '@perennial/messages/translate';
 import { article as zhCN } from '@perennial/messages/zh-CN/records/article';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
-import type { Delivery } from '@perennial/store/ports';
 import type { Store } from '../../store.ts';
 
 const messages = defineMessages(en, zhCN);

@@ -1,7 +1,7 @@
 import { DomainError } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
 import { coversAnchor } from '@perennial/store/audit/covers-anchor';
-import type { SealKey } from '@perennial/store/ports';
+import type { SealKey } from '@perennial/store/audit/seal-port';
 import type { IntakeDeps } from '../../api-deps.ts';
 
 /** @throws DomainError where nothing is sealed. */

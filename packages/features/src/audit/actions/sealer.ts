@@ -4,8 +4,8 @@ import { isRealVendor } from '@perennial/domain/vendor/scratch';
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { type Anchors, memoryAnchors } from '@perennial/store/audit/anchors';
+import type { SealRepository } from '@perennial/store/audit/seal-repository';
 import type { MasterKey } from '@perennial/store/master-key/ring';
-import type { SealRepository } from '@perennial/store/ports';
 import type { QueueRepository } from '@perennial/store/queue/repository';
 import { createWatch, type Watch, type WatchDeps } from './watch.ts';
 

@@ -5,9 +5,9 @@ import { mailMessages } from '@perennial/messages/mail';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { Anchors } from '@perennial/store/audit/anchors';
 import { coversAnchor } from '@perennial/store/audit/covers-anchor';
+import type { SealKey } from '@perennial/store/audit/seal-port';
 import { notify } from '@perennial/store/delivery/notify';
 import { findRecipients } from '@perennial/store/delivery/recipients';
-import type { SealKey } from '@perennial/store/ports';
 import type { Store } from '../../store.ts';
 
 type ReportStore = Pick<Store, 'securityEvents' | 'deliveries' | 'registers'>;

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { commitmentsIn, personalValuesError } from '@perennial/domain/audit/personal';
 import { createLogger } from '@perennial/service-kit/logger';
+import type { SealedEvent } from '@perennial/store/audit/port';
 import { hashOf } from '@perennial/store/core/hash';
-import type { SealedEvent } from '@perennial/store/ports';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openWorld, type World } from '../../testing/world.ts';
 import { sealOnce } from '../actions/sealer.ts';

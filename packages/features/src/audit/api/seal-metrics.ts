@@ -1,5 +1,5 @@
 import { createGauge, type Metrics } from '@perennial/service-kit/metrics';
-import type { SealRepository } from '@perennial/store/ports';
+import type { SealRepository } from '@perennial/store/audit/seal-repository';
 
 export const addSealMetrics = (metrics: Metrics, seals: SealRepository): void => {
   createGauge(

@@ -1,7 +1,8 @@
 import { parseCheckpoint } from '@perennial/domain/audit/checkpoint';
 import { openNote } from '@perennial/domain/audit/note';
 import { tileWidth } from '@perennial/domain/audit/tiles';
-import type { SealKey, SealRepository } from '@perennial/store/ports';
+import type { SealKey } from '@perennial/store/audit/seal-port';
+import type { SealRepository } from '@perennial/store/audit/seal-repository';
 import type { BundleSource } from './write.ts';
 
 /**

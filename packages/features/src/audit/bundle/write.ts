@@ -16,7 +16,7 @@ import { verifierText } from '@perennial/domain/audit/note';
 import { readEvent, shownValues } from '@perennial/domain/audit/personal';
 import type { AuditEvent } from '@perennial/domain/audit/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
-import type { SealKey, StoredEvent } from '@perennial/store/ports';
+import type { SealKey, StoredEvent } from '@perennial/store/audit/seal-port';
 import { indexHeading, indexLine } from './index-csv.ts';
 import { type BundleFile, upperTiles, type WriteTile, writeTile } from './tiles.ts';
 

@@ -20,13 +20,8 @@ import { localName } from '@perennial/messages/format/name';
 import { msg } from '@perennial/messages/message';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import { endOf, startOf } from '@perennial/store/contract/effective';
-import {
-  feeFor,
-  historyOf,
-  inForceAt,
-  type Proposed,
-  type VersionInForce,
-} from '@perennial/store/contract/history';
+import { feeFor, historyOf, inForceAt, type VersionInForce } from '@perennial/store/contract/history';
+import { type Proposed } from '@perennial/store/contract/port';
 import { everyItem } from '@perennial/store/every-item';
 import type { RenewalCheck } from '../../hooks.ts';
 import { rowsIn } from '../../register/rows.ts';

@@ -5,7 +5,7 @@ import { amountText, signedAmountText } from '@perennial/messages/format/money';
 import { listText } from '@perennial/messages/format/name';
 import { formatInstant, timeText } from '@perennial/messages/format/time';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
-import type { CreditRecord } from '@perennial/store/ports';
+import type { CreditRecord } from '@perennial/store/credit/port';
 import { type Describe, textsOf } from './texts.ts';
 
 /** Waiving a credit, or taking its alternative instead of the money. */

@@ -13,14 +13,8 @@ import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import { startOf } from '@perennial/store/contract/effective';
-import {
-  draftOf,
-  historyOf,
-  inForceAt,
-  type Proposed,
-  type VersionInForce,
-} from '@perennial/store/contract/history';
-import type { ContractVersion } from '@perennial/store/contract/port';
+import { draftOf, historyOf, inForceAt, type VersionInForce } from '@perennial/store/contract/history';
+import { type ContractVersion, type Proposed } from '@perennial/store/contract/port';
 import { isHeldRow } from '@perennial/store/register/held';
 import type { NewRun, RunTarget } from '@perennial/store/run/port';
 import type { IntakeDeps } from '../../api-deps.ts';

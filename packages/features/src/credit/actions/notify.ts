@@ -3,9 +3,9 @@ import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import { concessionMessages } from '@perennial/messages/concession';
 import { amountText } from '@perennial/messages/format/money';
+import type { CreditRecord } from '@perennial/store/credit/port';
 import { notify } from '@perennial/store/delivery/notify';
 import { bookkeepers, ownersOf } from '@perennial/store/delivery/recipients';
-import type { CreditRecord } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 
 export type MailDeps = Pick<UseCaseDeps, 'store' | 'now'> & { consoleUrl: string };

@@ -7,7 +7,7 @@ import { isDisputedByCustomer } from '@perennial/domain/credit/dispute';
 import type { CreditCommandName, Evidence } from '@perennial/domain/credit/rules';
 import { allowedFor } from '@perennial/domain/credit/transition';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { CreditRecord } from '@perennial/store/ports';
+import type { CreditRecord } from '@perennial/store/credit/port';
 
 export const procedureOf: Record<CreditCommandName, Procedure> = {
   'agree': 'credit.write',

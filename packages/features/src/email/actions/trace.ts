@@ -6,9 +6,9 @@ import { ticketNumbersIn } from '@perennial/domain/inbound/read-text';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { isForwardSubject } from '@perennial/domain/inbound/subject';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { everyItem } from '@perennial/store/every-item';
 import { type MasterKey, ticketByAnyKey } from '@perennial/store/master-key/ring';
-import type { Delivery } from '@perennial/store/ports';
 import type { Store } from '../../store.ts';
 
 export type Tracing = { store: Pick<Store, 'deliveries'>; tenant: string; master: MasterKey | undefined };

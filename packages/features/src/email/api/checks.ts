@@ -9,7 +9,7 @@ import { CodedError } from '@perennial/messages/coded-error';
 import { mailMessages } from '@perennial/messages/mail';
 import { msg } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
-import type { Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 import type { IntakeDeps } from '../../api-deps.ts';
 import { Inconclusive, untilConclusive } from '../../channel/actions/check-result.ts';
 import type { MailChannel } from '../actions/mailboxes.ts';

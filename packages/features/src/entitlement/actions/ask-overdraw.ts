@@ -13,7 +13,7 @@ import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
-import type { EntitlementRefusal } from '@perennial/store/ports';
+import type { EntitlementRefusal } from '@perennial/store/entitlement/port';
 import type { UseCaseDeps } from '../../deps.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
 

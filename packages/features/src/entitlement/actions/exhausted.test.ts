@@ -1,4 +1,4 @@
-import type { EntitlementRefusal } from '@perennial/store/ports';
+import type { EntitlementRefusal } from '@perennial/store/entitlement/port';
 import { expect, test } from 'vitest';
 import { exhausted } from './exhausted.ts';
 

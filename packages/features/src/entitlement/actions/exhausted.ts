@@ -3,7 +3,7 @@
 import { hourMs } from '@perennial/domain/calendar/dates';
 import { DomainError } from '@perennial/domain/errors';
 import { type Message, msg } from '@perennial/messages/message';
-import type { EntitlementRefusal } from '@perennial/store/ports';
+import type { EntitlementRefusal } from '@perennial/store/entitlement/port';
 import type { Asked } from './ask-overdraw.ts';
 
 const amountIn = (unit: EntitlementRefusal['unit'], amount: number): Message | number => {

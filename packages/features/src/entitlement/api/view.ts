@@ -2,7 +2,7 @@ import { may } from '@perennial/domain/access/policy';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { priceOf } from '@perennial/domain/entitlement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { EntitlementUse, TicketEntitlement } from '@perennial/store/ports';
+import type { EntitlementUse, TicketEntitlement } from '@perennial/store/entitlement/port';
 import type { Store } from '../../store.ts';
 
 const chargeOf = ({ unit, billed, rate }: TicketEntitlement): number | undefined =>

@@ -1,7 +1,7 @@
 import type { Cost } from '@perennial/compose/summary/words';
 import type { Metering } from '@perennial/domain/entitlement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { PlatformStore } from '@perennial/store/ports';
+import type { PlatformStore } from '@perennial/store/open';
 
 /** What a piece of work holds of the contract, for the summary of its approval. */
 export const costOfWork = async (

@@ -2,7 +2,8 @@
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { backOffMs } from '@perennial/domain/time/back-off';
 import type { Logger } from '@perennial/service-kit/logger';
-import type { ErasureJob, ErasureRepository } from '@perennial/store/erasure/port';
+import type { ErasureJob } from '@perennial/store/erasure/port';
+import type { ErasureRepository } from '@perennial/store/erasure/repository';
 
 export type EraseDeps = {
   store: { erasures: Pick<ErasureRepository, 'pending' | 'page' | 'failed'> };

@@ -2,8 +2,8 @@
 import type { Drift } from '@perennial/domain/fleet/rules';
 import { driftsOf } from '@perennial/domain/fleet/versions';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { DriftTicket } from '@perennial/store/drift/port';
 import { everyItem } from '@perennial/store/every-item';
-import type { DriftTicket } from '@perennial/store/ports';
 import { fleetPage } from '@perennial/store/site/fleet';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endDriftTicket, openDriftTicket } from './drift-ticket.ts';

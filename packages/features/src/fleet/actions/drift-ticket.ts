@@ -3,7 +3,7 @@
 import type { Drift } from '@perennial/domain/fleet/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Locale } from '@perennial/messages/translate';
-import type { DriftTicket } from '@perennial/store/ports';
+import type { DriftTicket } from '@perennial/store/drift/port';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
 import { type FindingTexts, openFinding } from '../../ticket/actions/finding.ts';

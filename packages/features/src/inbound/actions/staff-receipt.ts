@@ -10,7 +10,7 @@ import type { TicketStaff } from '@perennial/domain/ticket/staff';
 import { staffMailMessages } from '@perennial/messages/staff-mail';
 import { sha256 } from '@perennial/store/core/hash';
 import { notify } from '@perennial/store/delivery/notify';
-import type { Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 import type { UseCaseDeps } from '../../deps.ts';
 import { vendorScope } from './deps.ts';
 import type { ReplyAudience } from './staff-audience.ts';

@@ -7,7 +7,7 @@ import { maxPagingMs } from '@perennial/domain/paging/rules';
 import type { Person } from '@perennial/domain/register/schema';
 import { staffMailMessages } from '@perennial/messages/staff-mail';
 import { notify } from '@perennial/store/delivery/notify';
-import type { Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 import type { UseCaseDeps } from '../../deps.ts';
 import { acknowledgeByReply } from './staff-paging.ts';
 

@@ -1,7 +1,7 @@
 /** A key that was good once and is used now: its vendor should know. A secret nobody ever had belongs to no vendor. */
 
 import type { NoteRefusal } from '@perennial/service-kit/refusals';
-import type { ApiKey } from '@perennial/store/ports';
+import type { ApiKey } from '@perennial/store/key/port';
 
 type FindKey = (secret: string) => Promise<ApiKey | undefined>;
 

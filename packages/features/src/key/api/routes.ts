@@ -9,7 +9,7 @@ import { invalid } from '@perennial/service-kit/problem';
 import { needReason } from '@perennial/service-kit/reason';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import type { ApiKey } from '@perennial/store/ports';
+import type { ApiKey } from '@perennial/store/key/port';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { auditPeriodField, auditPeriodOf } from '../../audit-grant/api/index.ts';

@@ -1,5 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { IssueTask } from '@perennial/store/ports';
+import type { IssueTask } from '@perennial/store/migration-issue/port';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endSystemTicket, giveSystemCommand } from '../../ticket/actions/end-system-ticket.ts';
 import { openFinding } from '../../ticket/actions/finding.ts';

@@ -5,10 +5,10 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import type { Span } from '@perennial/domain/freeze/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { ContractRepository } from '@perennial/store/contract/port';
+import type { ContractRepository } from '@perennial/store/contract/repository';
 import type { SiteCover } from '@perennial/store/contract/site-cover';
 import { everyItem } from '@perennial/store/every-item';
-import type { RegisterRepository } from '@perennial/store/register/port';
+import type { RegisterRepository } from '@perennial/store/register/repository';
 import {
   type Availability,
   availabilityOf,

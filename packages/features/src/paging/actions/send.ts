@@ -11,7 +11,7 @@ import { errorText } from '@perennial/messages/coded-error';
 import { localName } from '@perennial/messages/format/name';
 import { type Coded, toField } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
-import type { Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 import type { UseCaseDeps } from '../../deps.ts';
 
 export type PagingDeps = UseCaseDeps & {

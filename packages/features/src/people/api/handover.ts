@@ -3,7 +3,7 @@ import { reasonText } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { route } from '@perennial/service-kit/route';
-import type { ApiKey } from '@perennial/store/ports';
+import type { ApiKey } from '@perennial/store/key/port';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { handOver, listDuties } from '../../handover/actions/duties.ts';

@@ -2,8 +2,8 @@
 
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { notify } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { accountManagers, staffOrLeads } from '@perennial/store/delivery/recipients';
-import type { Delivery } from '@perennial/store/ports';
 import type { ReminderDeps } from '../../reminder/actions/deps.ts';
 import { regulationTrace } from '../queries/trace.ts';
 import { warningDue } from '../rules/trace.ts';

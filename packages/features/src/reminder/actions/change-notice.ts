@@ -6,8 +6,8 @@ import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { notify } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { accountManagers, changeRecipients, staffOrLeads } from '@perennial/store/delivery/recipients';
-import type { Delivery } from '@perennial/store/ports';
 import type { ReminderDeps } from './deps.ts';
 
 type Deps = ReminderDeps & { consoleUrl: string };

@@ -3,7 +3,7 @@ import type { Standing } from '@perennial/domain/correction/rules';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import type { StoredQuarterlyReport } from '@perennial/store/ports';
+import type { StoredQuarterlyReport } from '@perennial/store/quarterly-report/port';
 import type { Store } from '../../store.ts';
 
 /** @throws DomainError `notFound` for a contract that is not there, or not this reader's. */

@@ -5,7 +5,7 @@ import { isQuarterOf, sendsUnsigned } from '@perennial/domain/quarterly-report/s
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
-import type { StoredQuarterlyReport } from '@perennial/store/ports';
+import type { StoredQuarterlyReport } from '@perennial/store/quarterly-report/port';
 import type { IntakeDeps } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
 import { reportMail, reportRecipients } from './mail.ts';

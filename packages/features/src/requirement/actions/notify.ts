@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { changeRecipients, ownersOf } from '@perennial/store/delivery/recipients';
-import type { Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
 import { editableFields, requirementMessages } from '../messages.ts';

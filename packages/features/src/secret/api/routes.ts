@@ -8,7 +8,7 @@ import { msg } from '@perennial/messages/message';
 import { needReason } from '@perennial/service-kit/reason';
 import { instant, list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import type { NamedSecret } from '@perennial/store/ports';
+import type { NamedSecret } from '@perennial/store/secret/port';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 

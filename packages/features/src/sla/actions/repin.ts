@@ -4,7 +4,7 @@ import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import { effectiveAt } from '@perennial/store/contract/effective';
-import type { ContractVersion } from '@perennial/store/ports';
+import type { ContractVersion } from '@perennial/store/contract/port';
 import type { Store } from '../../store.ts';
 
 export type Repinned = { contract: Contract; draft: ContractDraft; effectiveFrom: number };

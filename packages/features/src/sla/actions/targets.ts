@@ -6,7 +6,7 @@ import type { Calendar } from '@perennial/domain/calendar/rules';
 import { type Contract, type ContractTerms, type Tier, termsOfLevel } from '@perennial/domain/contract/rules';
 import { termsFor } from '@perennial/domain/contract/terms';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { Proposed } from '@perennial/store/contract/history';
+import type { Proposed } from '@perennial/store/contract/port';
 import type { ClockMove, OpenTicket, RunTarget } from '@perennial/store/run/port';
 import { withFixPolicy } from '../../approval/actions/fix-terms.ts';
 import type { Store } from '../../store.ts';

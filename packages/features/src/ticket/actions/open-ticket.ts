@@ -18,7 +18,7 @@ import type { FaultClass } from '@perennial/domain/ticket/rules';
 import type { OpenTicket } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
-import type { TicketEntitlement } from '@perennial/store/ports';
+import type { TicketEntitlement } from '@perennial/store/entitlement/port';
 import { ticketNo } from '@perennial/store/ticket/number';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { withFixPolicy } from '../../approval/actions/fix-terms.ts';

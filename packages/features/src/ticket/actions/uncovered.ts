@@ -6,8 +6,8 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { yearMessages } from '@perennial/messages/contract-year';
 import { endOf } from '@perennial/store/contract/effective';
 import { notify } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
 import { accountManagers, staffOrLeads } from '@perennial/store/delivery/recipients';
-import type { Delivery } from '@perennial/store/ports';
 import type { Store } from '../../store.ts';
 
 /** The site's contract that ended last, or else one for the customer's other sites. Its matrix and contacts still route the ticket. */

@@ -5,7 +5,7 @@ import type { EventKind } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { levels } from '@perennial/domain/ticket/rules';
 import type { Recipient } from '@perennial/store/delivery/notify';
-import type { Delivery } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/delivery/port';
 import type { Store } from '../../store.ts';
 import type { Notice } from './table.ts';
 

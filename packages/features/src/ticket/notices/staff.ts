@@ -6,7 +6,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { TicketStaff } from '@perennial/domain/ticket/staff';
 import { assigneeOrLeads } from '@perennial/store/delivery/recipients';
-import type { RegisterRepository } from '@perennial/store/ports';
+import type { RegisterRepository } from '@perennial/store/register/repository';
 import type { Notice } from './table.ts';
 
 const fromCustomer = ['message-received', 'reopened', 'accepted'];

@@ -5,7 +5,7 @@ import { rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
 import { announcedDowntimeMs } from '@perennial/domain/upgrade/site/downtime/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
-import type { PlatformStore } from '@perennial/store/ports';
+import type { PlatformStore } from '@perennial/store/open';
 import { siteSchedule } from '@perennial/store/site/schedule';
 
 /** When the site could start from `from` on, if it has a window, and the downtime to announce. */

@@ -4,7 +4,7 @@ import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ensureCollections } from '../../core/indexes.ts';
-import type { TicketRepository } from '../../ports.ts';
+import type { TicketRepository } from '../../ticket/repository.ts';
 import { type TwoWays, twoWays } from './two-ways.ts';
 
 const uri = freshDatabase();

@@ -7,9 +7,8 @@ import { calendarRepository } from '../../calendar/repository.ts';
 import { type Collections, collectionsOf } from '../../core/collections.ts';
 import type { StoreContext } from '../../core/context.ts';
 import { transactor } from '../../core/transaction.ts';
-import type { TicketRepository } from '../../ports.ts';
 import { knownContracts } from '../../ticket/known-contracts.ts';
-import { ticketRepository } from '../../ticket/repository.ts';
+import { type TicketRepository, ticketRepository } from '../../ticket/repository.ts';
 
 /** The collection with the members of `instead` overridden. */
 const replaced = <T extends object>(collection: T, instead: Record<string, unknown>): T =>

@@ -7,7 +7,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshName } from '@perennial/testkit/stack/fresh';
-import type { OpenOutcome, TicketFlush } from '../../ports.ts';
+import type { OpenOutcome, TicketFlush } from '../../ticket/port.ts';
 
 export const shanghai = (text: string): number => Date.parse(`${text}+08:00`);
 export const openedAt = shanghai('2026-02-14T16:30:00');

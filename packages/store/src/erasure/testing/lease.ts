@@ -1,4 +1,4 @@
-import type { PlatformStore } from '../../ports.ts';
+import type { PlatformStore } from '../../open.ts';
 import type { ErasureJob } from '../port.ts';
 
 /** Leases the next due erasure, as the relay does, and reads its position. */
