@@ -1,7 +1,6 @@
 import { settings } from '@perennial/cli-kit/env';
 import { secretsFrom } from '@perennial/cli-kit/secrets';
 import { systemTimeZone } from '@perennial/messages/format/zone';
-import { openBrowser } from './browser.ts';
 import { run } from './run.ts';
 
 const stop = new AbortController();
@@ -30,7 +29,11 @@ process.exitCode = await run(process.argv.slice(2), {
   secret: secrets.ask,
   secretText: secrets.askText,
   ...(process.stdin.isTTY ? { line: secrets.askLine } : {}),
-  openBrowser,
+  openBrowser: async (url) =>
+    (await import('open')).default(url).then(
+      () => true,
+      () => false,
+    ),
   settings,
   cwd: process.cwd(),
   // The first use of Intl loads its data, which takes as long as the rest of `--help`.

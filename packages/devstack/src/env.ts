@@ -38,13 +38,6 @@ export const temporalOf = ({
 /** A MongoDB deployment named by MONGODB_URI. An empty value counts as unset. */
 export const remoteStore = (env: Environment): string | undefined => env.MONGODB_URI || undefined;
 
-/** Switches as npm hands them over when typed without `--`, e.g. `npm start --port-base 5000`. */
-export const npmSwitches = (env: Environment) => ({
-  portBase: env.npm_config_port_base,
-  fresh: env.npm_config_fresh,
-  demo: env.npm_config_demo,
-});
-
 /** What children inherit: everything but the settings the stack decides and the tooling that runs us. */
 export const inherited = (env: Environment, localTemporal: boolean): Record<string, string> =>
   Object.fromEntries(

@@ -1,5 +1,4 @@
-import { parseArgs } from 'node:util';
-import { type Environment, npmSwitches } from './env.ts';
+import type { Environment } from './env.ts';
 
 export type StartOptions = {
   /** First port of the block; console sits here, daemons at +400 and up. */
@@ -20,9 +19,6 @@ export type StartOptions = {
 
 export class OptionError extends Error {}
 
-export const usage =
-  'npm start -- [--data DIR] [--port-base N] [--fresh] [--demo | --no-demo] [--no-stories] [--no-runs] [--detach]';
-
 const asPort = (text: string, name: string): number => {
   const port = Number(text);
   if (!Number.isInteger(port) || port < 1024 || port > 64_000)
@@ -35,59 +31,3 @@ export const portBaseOf = (flag: string | undefined, env: Environment): number |
   if (flag !== undefined) return asPort(flag, '--port-base');
   return env.PORT ? asPort(env.PORT, 'PORT') : undefined;
 };
-
-const parse = (argv: string[]) => {
-  try {
-    return parseArgs({
-      args: argv,
-      allowPositionals: true,
-      allowNegative: true,
-      options: {
-        'port-base': { type: 'string' },
-        'fresh': { type: 'boolean' },
-        'demo': { type: 'boolean' },
-        'stories': { type: 'boolean' },
-        'runs': { type: 'boolean' },
-        'detach': { type: 'boolean' },
-        'data': { type: 'string' },
-        'dir': { type: 'string' },
-      },
-    });
-  } catch (error) {
-    throw new OptionError(`${error instanceof Error ? error.message : error}\nusage: ${usage}`);
-  }
-};
-
-/**
- * Arguments win over npm's switches. `npm start --port-base 5000` (without `--`) reaches us as the switch
- * `port_base=true` and a bare `5000`; npm writes an empty string for `--no-demo`.
- */
-export const readOptions = (argv: string[], env: Environment): StartOptions => {
-  const { values, positionals } = parse(argv);
-  const npm = npmSwitches(env);
-  const bare = npm.portBase === 'true' ? positionals.shift() : undefined;
-  if (positionals.length > 0) throw new OptionError(`unexpected '${positionals[0]}'\nusage: ${usage}`);
-  if (npm.portBase === 'true' && bare === undefined) throw new OptionError('--port-base needs a number');
-  const base = portBaseOf(values['port-base'] ?? bare ?? (npm.portBase || undefined), env);
-  const dir = values.data ?? values.dir ?? env.PERENNIAL_DATA;
-  const demo = values.demo ?? (npm.demo === undefined ? undefined : !['', 'false'].includes(npm.demo));
-  return {
-    ...(base === undefined ? {} : { portBase: base }),
-    ...(dir ? { dir } : {}),
-    ...(demo === undefined ? {} : { demo }),
-    ...(values.detach ? { detach: true } : {}),
-    ...(values.runs === false ? { runs: false } : {}),
-    fresh: values.fresh ?? npm.fresh === 'true',
-    stories: values.stories ?? true,
-  };
-};
-
-/** The arguments that start the same stack in the foreground. */
-export const argumentsOf = ({ dir, portBase, fresh, demo, stories, runs }: StartOptions): string[] => [
-  ...(dir === undefined ? [] : ['--data', dir]),
-  ...(portBase === undefined ? [] : ['--port-base', `${portBase}`]),
-  ...(demo === undefined ? [] : [demo ? '--demo' : '--no-demo']),
-  ...(runs === false ? ['--no-runs'] : []),
-  fresh ? '--fresh' : '--no-fresh',
-  stories ? '--stories' : '--no-stories',
-];

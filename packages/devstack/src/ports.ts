@@ -1,3 +1,4 @@
+/** The stack's ports. `get-port` would test them on every interface, and withhold each from a restart for 15 s or more. */
 import { connect, createServer } from 'node:net';
 
 export const portNames = [

@@ -1,4 +1,4 @@
-/** `perennial up` and `npm start`: run a local stack until a signal stops it. */
+/** `perennial up`: runs a local stack until a signal stops it. */
 
 import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { givenIn } from './given.ts';
 import { entryPoint, toolsRoot } from './here.ts';
 import { changedSettings, keptSettings } from './kept-settings.ts';
 import { localServices } from './local-services.ts';
-import { argumentsOf, OptionError, type StartOptions } from './options.ts';
+import { type StartOptions } from './options.ts';
 import { StartFailure } from './process/await-ready.ts';
 import { holder } from './process/claim.ts';
 import { compactEnv } from './process/shared.ts';
@@ -83,7 +83,8 @@ const runInBackground = async (options: UpOptions, env: Environment, signal: Abo
   // Not in log/, which --fresh moves.
   const file = join(dir, 'supervisor.log');
   const log = openSync(file, 'w', 0o600);
-  const args = ['--optimize-for-size', entryPoint('packages/devstack/src/start.ts'), ...argumentsOf(options)];
+  const main = entryPoint('packages/devstack/src/background-main.ts');
+  const args = ['--optimize-for-size', main, JSON.stringify({ ...options, detach: false })];
   const child = spawn(process.execPath, args, {
     env: { ...nodeEnv(toolsRoot(env)), ...compactEnv, ...env },
     detached: true,
@@ -101,9 +102,8 @@ const runInBackground = async (options: UpOptions, env: Environment, signal: Abo
 };
 
 /** Prints the failure and its remedy, and sets the exit code. */
-export const reportFailure = (error: unknown): void => {
-  if (error instanceof OptionError) failWith(error.message, 'correct the option');
-  else if (error instanceof StartFailure) failWith(error.message, error.remedy, error.detail);
+const reportFailure = (error: unknown): void => {
+  if (error instanceof StartFailure) failWith(error.message, error.remedy, error.detail);
   else
     failWith(
       'failed to start',

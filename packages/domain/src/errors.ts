@@ -74,11 +74,8 @@ export const httpStatus = {
 
 export type ErrorCode = keyof typeof httpStatus;
 
-/**
- * One invalid field: a JSON pointer into the request, a stable code and a message. A fault in a file also has its line,
- * from 1, and a fault of an import its Chinese text in `zh`.
- */
-export type FieldFault = Message & { path: string; code: string; line?: number; zh?: string };
+/** One invalid field: a JSON pointer into the request, a stable code, a message and, in a file, its line from 1. */
+export type FieldFault = Message & { path: string; code: string; line?: number };
 
 export type ErrorDetails = {
   errors?: FieldFault[];

@@ -58,9 +58,3 @@ export const localized = <T extends Text>(text: T, locale: Locale): T => ({
   ...text,
   message: localize(text, locale),
 });
-
-/** Adds `zh`, the released field in which import faults carry their Chinese text. */
-export const withZh = <T extends Text>(text: T): T & { zh: string } => ({
-  ...text,
-  zh: localize(text, 'zh-CN'),
-});

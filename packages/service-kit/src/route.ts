@@ -17,7 +17,6 @@ export const fieldErrorSchema = model('FieldError', {
   message: z.string(),
   ...messageFields,
   line: z.number().optional().describe('The line in a file, from 1'),
-  zh: z.string().optional(),
 });
 
 const problemSchema = z

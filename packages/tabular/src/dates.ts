@@ -1,9 +1,7 @@
 /** Dates and times as people and spreadsheets write them. */
 import { instantOf } from '@perennial/domain/calendar/zone';
 import { halfWidth } from '@perennial/domain/input/half-width';
-import { withZh } from '@perennial/messages/localize';
-import { msg } from '@perennial/messages/message';
-import type { BilingualMessage } from './error.ts';
+import { type Message, msg } from '@perennial/messages/message';
 
 /** For dates that end with the year: `dmy` reads 05/01/2026 as 5 January, `mdy` as 1 May. */
 export const dateOrders = ['dmy', 'mdy'] as const;
@@ -18,7 +16,7 @@ export type DateTime = {
   offset?: string;
 };
 
-export type DateFault = { fault: BilingualMessage & { code: 'date' | 'ambiguousDate' } };
+export type DateFault = { fault: Message & { code: 'date' | 'ambiguousDate' } };
 
 const pad = (n: number | string): string => String(n).padStart(2, '0');
 
@@ -99,7 +97,7 @@ const exists = ({ year, month, day }: Day): boolean => {
 };
 
 export const dateFault = (code: DateFault['fault']['code'], text: string): DateFault => ({
-  fault: { code, ...withZh(msg(code === 'date' ? 'table.badDate' : 'table.ambiguousDate', { text })) },
+  fault: { code, ...msg(code === 'date' ? 'table.badDate' : 'table.ambiguousDate', { text }) },
 });
 
 /**

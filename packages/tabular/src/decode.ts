@@ -2,7 +2,6 @@
 
 import { isAscii, isUtf8 } from 'node:buffer';
 import { TextDecoder } from 'node:util';
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { detect } from 'jschardet';
 import { TableError } from './error.ts';
@@ -151,9 +150,7 @@ const undecodable = (bytes: Uint8Array, known: string | undefined): TableError =
     );
   return new TableError(
     'encoding',
-    known === undefined
-      ? withZh(msg('table.encodingUnclear'))
-      : withZh(msg('table.wrongEncoding', { encoding: known })),
+    known === undefined ? msg('table.encodingUnclear') : msg('table.wrongEncoding', { encoding: known }),
   );
 };
 

@@ -1,16 +1,12 @@
-import { DomainError, type FieldFault, invalid } from '@perennial/domain/errors';
-import { withZh } from '@perennial/messages/localize';
+import { DomainError, invalid } from '@perennial/domain/errors';
 import { type Message, messageOf, msg } from '@perennial/messages/message';
-
-/** A message, with its Chinese text in the released field `zh`. */
-export type BilingualMessage = Message & { zh: string };
 
 /** A file that cannot be read. It is a `request.invalid` with one fault, at `/file` or `/line N`. */
 export class TableError extends DomainError {
-  readonly fault: BilingualMessage & { code: string; line?: number };
+  readonly fault: Message & { code: string; line?: number };
 
   constructor(code: string, message: Message, line?: number) {
-    const fault = { code, ...withZh(message) };
+    const fault = { code, ...message };
     const text = line === undefined ? message : msg('table.atLine', { line, cause: message });
     super('request.invalid', text, {
       errors: [{ path: line === undefined ? '/file' : `/line ${line}`, ...fault }],
@@ -23,14 +19,10 @@ export class TableError extends DomainError {
 export type Place = { sheet?: string | undefined; heading?: string | undefined };
 
 /** Starts the message with the sheet and the heading: `人员 / 工号: …`. The fault's other fields stay. */
-export const placed = <Fault extends Message & Pick<FieldFault, 'zh'>>(
-  { sheet, heading }: Place,
-  fault: Fault,
-): Fault => {
+export const placed = <Fault extends Message>({ sheet, heading }: Place, fault: Fault): Fault => {
   const cells = [sheet, heading].filter(Boolean).join(' / ');
   if (cells === '') return fault;
-  const message = msg('workbook.at', { cells, cause: messageOf(fault) });
-  return { ...fault, ...(fault.zh === undefined ? message : withZh(message)) };
+  return { ...fault, ...msg('workbook.at', { cells, cause: messageOf(fault) }) };
 };
 
 /** Names the sheet in any TableError that `read` throws. */

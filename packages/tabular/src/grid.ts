@@ -1,6 +1,7 @@
 /** A file's cells, before its header is known. */
+
 import { setImmediate } from 'node:timers/promises';
-import type { BilingualMessage } from './error.ts';
+import type { Message } from '@perennial/messages/message';
 import type { Cell } from './workbook/cell.ts';
 
 /** `line` counts from 1: where a CSV record begins, or the row number of a sheet. */
@@ -27,7 +28,7 @@ export async function* inTurns(rows: readonly GridRow[]): AsyncGenerator<GridRow
 }
 
 /** Something in the file that was not read. */
-export type Note = BilingualMessage & { code: 'sheet' | 'column' | 'row' };
+export type Note = Message & { code: 'sheet' | 'column' | 'row' };
 
 export type Grid = {
   /** Absent for a CSV file. */

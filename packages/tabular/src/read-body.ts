@@ -1,5 +1,3 @@
-/** Reads the rows below a table's header. A doubt about a cell refuses the file, and names all cells with its cause. */
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { cellReference, cellText, cutNumberMessage, errorCellMessage, isCutNumber } from './cell-text.ts';
 import { type DoubtfulCell, doubtMessage } from './doubts.ts';
@@ -79,7 +77,7 @@ export const readBody = async <C extends string>(
       const cause = placed({ heading }, cutNumberMessage(text));
       if (!options.mayLoseDigits?.includes(column)) throw new TableError('rounded', cause, line);
       noted.add(column);
-      notes.push({ code: 'row', ...withZh(msg('table.atLine', { line, cause })) });
+      notes.push({ code: 'row', ...msg('table.atLine', { line, cause }) });
     }
     return text;
   };
@@ -125,6 +123,6 @@ export const readBody = async <C extends string>(
       cells[0]?.line,
     );
   if (struck.length > 0 && options.struck === 'omit')
-    notes.push({ code: 'row', ...withZh(msg('table.struckOmitted', { cells: someOf(struck) })) });
+    notes.push({ code: 'row', ...msg('table.struckOmitted', { cells: someOf(struck) }) });
   return { rows, struck };
 };

@@ -3,7 +3,6 @@
  * reports everything that it leaves out.
  */
 
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { cellText } from './cell-text.ts';
@@ -82,7 +81,7 @@ const mapHeader = <C extends string>(
     const message = isRepeated
       ? msg('table.repeatedColumn', { letter: columnLetters(i), name: heading })
       : msg(isHidden ? 'table.hiddenColumn' : 'table.unknownColumn', { heading });
-    notes.push({ code: 'column', ...withZh(message) });
+    notes.push({ code: 'column', ...message });
     return undefined;
   });
   for (const [column, positions] of Map.groupBy(columns.keys(), (i) => columns[i]))
@@ -113,7 +112,7 @@ const checkUnheaded = (header: GridRow, body: readonly GridRow[], notes: Note[])
   if (isRowIndex)
     notes.push({
       code: 'column',
-      ...withZh(msg('table.rowNumbers')),
+      ...msg('table.rowNumbers'),
     });
   for (const { line, cells } of body) {
     const i = cells.findIndex(
@@ -143,7 +142,7 @@ const ignoredLines = (
   code: `table.ignored${'Title' | 'Totals' | 'Comments'}`,
 ): Note[] => {
   const lines = someOf(rows.map(({ line }) => line));
-  return rows.length === 0 ? [] : [{ code: 'row', ...withZh(msg(code, { count: rows.length, lines })) }];
+  return rows.length === 0 ? [] : [{ code: 'row', ...msg(code, { count: rows.length, lines }) }];
 };
 
 export const tooManyRows = (maxRows: number): TableError => {

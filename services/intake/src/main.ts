@@ -201,11 +201,6 @@ const watchdog =
       })
     : undefined;
 const kfSync = runKfSync({ ...deps, api: wecomApi(env.PERENNIAL_WEBHOOK_ALLOW), holder: randomUUID() });
-// Rows of an earlier release; what fails is tried again at the next start, and such rows are read meanwhile.
-store.webhooks.sealClear().then(
-  (sealed) => sealed > 0 && logger.info({ sealed }, 'encrypted the plain-text secrets of webhooks'),
-  (err: unknown) => logger.warn({ err }, 'failed to encrypt the plain-text secrets of webhooks'),
-);
 serve({
   fetch: app.fetch,
   host: env.HOST,

@@ -50,7 +50,7 @@ export const approvalJourneys = (its: Its): void => {
     const { visits, aside, scope } = its();
     const no = await createApproval(its(), 'release', 'fix');
     await visits.become('lead');
-    const page = await visits.open('/work');
+    const page = await visits.open('/inbox');
     await press(page, page.getByRole('article', { name: no }).getByRole('link'));
     const sheet = await openDialog(page, page.getByRole('button', { name: 'Continue to signing' }));
     await unfoldProof(sheet);

@@ -21,7 +21,7 @@ export const phoneJourneys = (its: Its): void => {
     };
 
     await visits.become('agent');
-    page = await visits.open('/work');
+    page = await visits.open('/inbox');
     dialog = page.getByRole('dialog');
     await report('answer', 'first');
     const caller = page.getByRole('region', { name: /^王芳/ });

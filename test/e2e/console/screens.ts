@@ -80,7 +80,7 @@ export const screensOf = ({
     'lead',
     [
       ...pages('/', '/?lanes=customer', '/?wall=true', '/tickets', '/tickets?closed=true', '/tickets/new'),
-      ...pages('/tickets/T-1005', '/tickets/T-1006', '/inbox', '/work?show=all'),
+      ...pages('/tickets/T-1005', '/tickets/T-1006', '/inbox', '/inbox?view=team'),
       ...pages('/customers', '/customers/acme', '/sites/acme-shanghai'),
       above('/inbox', '#content article button[aria-haspopup]'),
       ...['healthChecks', 'capacity', 'customizations', 'backups', 'drills', 'reviews', 'advisories'].map(

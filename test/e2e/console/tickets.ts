@@ -214,7 +214,7 @@ export const ticketJourneys = (its: Its): void => {
   test('a lead finds the fix that waits for a decision, and decides', async () => {
     const { visits, ticket } = its();
     await visits.become('lead');
-    const page = await visits.open('/work');
+    const page = await visits.open('/inbox');
     await press(page, page.getByRole('article', { name: 'T-1007' }).getByRole('link'));
     await page.getByText('The fix needs approval by: Lead').waitFor();
     const form = await openDialog(page, page.getByRole('button', { name: 'Review fix' }));

@@ -22,7 +22,7 @@ let base = 0;
 type Npm = { child: ChildProcess; output: () => string; exit: Promise<number | null> };
 
 const npm = (script: string, ...args: string[]): Npm => {
-  const child = spawn('npm', ['run', '--silent', script, '--', '--dir', dir, ...args], {
+  const child = spawn('npm', ['run', '--silent', script, '--', '--data', dir, ...args], {
     cwd: rootOf(),
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: true,
@@ -154,7 +154,7 @@ test('start, look, start again, stop; then once more with the same data, ended b
 
 test('a wrong option is refused by name, and nothing starts', async () => {
   const run = npm('start', '--port-base', 'many');
-  expect(await run.exit).toBe(1);
+  expect(await run.exit).toBe(2);
   expect(run.output()).toContain('--port-base must be a whole number');
   expect(existsSync(readyFile(dir))).toBe(false);
 });

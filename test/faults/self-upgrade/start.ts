@@ -5,8 +5,12 @@ import { environment, inherited } from '@perennial/devstack/env';
 import { readReady } from '@perennial/devstack/ready';
 import { onTestFinished } from 'vitest';
 
-const layoutOf = (checkout: string): string =>
-  existsSync(join(checkout, 'packages/devstack')) ? 'packages' : 'deploy';
+/** Releases up to 0.4.0 have a start script of their own. */
+const startOf = (checkout: string): string[] => {
+  const scripts = ['packages', 'deploy'].map((folder) => `${folder}/devstack/src/start.ts`);
+  const script = scripts.find((path) => existsSync(join(checkout, path)));
+  return script ? [script, '--dir'] : ['packages/cli/src/main.ts', 'up', '--data'];
+};
 
 /** As `npm start` in that checkout. */
 export const startIn = async (
@@ -16,8 +20,7 @@ export const startIn = async (
   settings: Record<string, string>,
   flags = ['--no-stories'],
 ) => {
-  const start = `${layoutOf(cwd)}/devstack/src/start.ts`;
-  const args = [start, '--dir', dir, '--port-base', `${portBase}`, ...flags];
+  const args = [...startOf(cwd), dir, '--port-base', `${portBase}`, ...flags];
   const child = execFile(process.execPath, args, {
     cwd,
     env: { ...inherited(environment, true), ...settings },

@@ -27,7 +27,7 @@ export const startStack = async (
 ): Promise<Stack> => {
   // Only the previous demo's data is kept.
   for (const name of globSync('replaced-*', { cwd: dir })) rmSync(join(dir, name), { recursive: true });
-  const args = ['packages/devstack/src/start.ts', '--dir', dir, '--fresh', '--no-stories'];
+  const args = ['packages/cli/src/main.ts', 'up', '--data', dir, '--fresh', '--no-stories'];
   if (portBase !== undefined) args.push('--port-base', portBase);
   const child = spawn(process.execPath, args, {
     cwd: root,

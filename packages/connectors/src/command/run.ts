@@ -1,3 +1,4 @@
+/** Runs programs with `child_process`, as the rest of Perennial does: loading `execa` takes each process 24 MB. */
 import { execFile } from 'node:child_process';
 import type { CommandTable, SiteTarget } from '../ports.ts';
 

@@ -1,3 +1,4 @@
+/** Not `undici`: its `fetch` refuses ports that sites use, such as 10080, and its `request` fails on raw deflate. */
 import { lookup } from 'node:dns';
 import { request as http, type IncomingMessage } from 'node:http';
 import { request as https } from 'node:https';

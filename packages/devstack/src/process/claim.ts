@@ -1,7 +1,6 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { readJson, removeFile } from './files.ts';
+import { readJson, removeFile, writeJson } from './files.ts';
 import { type Identity, identify, isRunning } from './identity.ts';
 import { endOrphans } from './registry.ts';
 
@@ -13,20 +12,9 @@ export const holder = (dir: string): Identity | undefined => {
   return id && isRunning(id) ? id : undefined;
 };
 
-const create = (dir: string, me: Identity): boolean => {
-  mkdirSync(dir, { recursive: true });
-  try {
-    writeFileSync(fileOf(dir), JSON.stringify(me), { flag: 'wx', mode: 0o600 });
-    return true;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
-    throw error;
-  }
-};
-
 /**
  * Makes this process the one supervisor of the folder, after ending what a killed predecessor left behind.
- * Answers the other supervisor when there is one.
+ * Returns the other supervisor when there is one.
  */
 export const claim = async (
   dir: string,
@@ -34,15 +22,19 @@ export const claim = async (
 ): Promise<{ taken: true } | { taken: false; by: Identity }> => {
   const me = identify(process.pid);
   if (!me) throw new Error('failed to find this process in the process table');
-  for (;;) {
+  mkdirSync(dir, { recursive: true });
+  const { lock } = await import('proper-lockfile');
+  // Two starts may find the same dead holder. The wait outlasts the 10 s after which a killed start's lock is stale.
+  const unlock = await lock(fileOf(dir), {
+    realpath: false,
+    retries: { retries: 150, factor: 1, minTimeout: 100 },
+  });
+  try {
     const other = holder(dir);
     if (other && other.pid !== me.pid) return { taken: false, by: other };
-    removeFile(fileOf(dir));
-    // Two starts may have found the same dead holder: whoever still owns the file a moment later is it.
-    if (create(dir, me)) {
-      await sleep(60);
-      if (holder(dir)?.pid === me.pid) break;
-    } else await sleep(60);
+    writeJson(fileOf(dir), me);
+  } finally {
+    await unlock();
   }
   const ended = await endOrphans(dir, 5_000);
   if (ended.length > 0) log(`stopped the processes left over from an earlier run: ${ended.join(', ')}`);

@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import { requireCovered } from '@perennial/domain/access/covered';
 import { DomainError, notFound } from '@perennial/domain/errors';
 import { loadLetterhead } from '@perennial/feature-kit/report/letterhead';
@@ -6,6 +5,7 @@ import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';
 import { route } from '@perennial/service-kit/route';
 import type { SealKey } from '@perennial/store/audit/seal-port';
+import retry from 'p-retry';
 import { z } from 'zod';
 import { reviewedYear } from '../annual-review/queries/year.ts';
 import type { Routes } from '../api-deps.ts';
@@ -22,7 +22,7 @@ import { type Proof, proofsIn, proofsOf } from './api/proofs.ts';
 import { relatedOf } from './api/related.ts';
 
 const query = z.strictObject({ lang: z.enum(locales).default('zh-CN') });
-const sealing = { attempts: 40, pauseMs: 250 };
+const sealing = { retries: 40, minTimeout: 250, factor: 1, maxRetryTime: 10_000 };
 
 /** Waits until a signed checkpoint covers the export's own event. */
 const sealedLog = async (
@@ -32,13 +32,12 @@ const sealedLog = async (
   hash: string,
 ): Promise<{ source: BundleSource; anchor: Proof }> => {
   const { store, scope } = of;
-  for (let attempt = 0; attempt < sealing.attempts; attempt += 1) {
+  return retry(async () => {
     const anchor = (await proofsIn(of, stream)).find(({ event }) => event.includes(hash));
     const source = anchor && (await storedSource(store.seals, scope.tenant, key));
     if (anchor && source && anchor.leaf < source.size) return { source, anchor };
-    await delay(sealing.pauseMs);
-  }
-  throw new DomainError('store.unavailable', msg('bundle.notSealed'));
+    throw new DomainError('store.unavailable', msg('bundle.notSealed'));
+  }, sealing);
 };
 
 export const routes: Routes = (app, deps) => {

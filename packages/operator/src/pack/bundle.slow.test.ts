@@ -82,7 +82,7 @@ test('the CLI starts without loading the large libraries', () => {
 
 test('every program that is started by its path is there', () => {
   const programs = [
-    'packages/devstack/src/start',
+    'packages/devstack/src/background-main',
     'packages/devstack/src/mail/main',
     'packages/devstack/src/temporal-ui/main',
   ];

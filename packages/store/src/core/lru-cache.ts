@@ -1,28 +1,23 @@
 /** An LRU cache for immutable rows, such as versions of contracts and calendars. */
+import { LRUCache } from 'lru-cache';
+
 type Entries<T> = (readonly [id: string, value: T])[];
 
 /** Returns the rows that exist. `read` gets only the ids that are not cached. At most `most` rows are cached. */
 export const cachedById = <T>(most: number, read: (ids: string[]) => Promise<Entries<T>>) => {
-  const known = new Map<string, T>();
-  const touch = (id: string, value: T): T => {
-    known.delete(id);
-    known.set(id, value);
-    return value;
-  };
+  const known = new LRUCache<string, { value: T }>({ max: most });
   return async (ids: string[]): Promise<Map<string, T>> => {
-    const wanted = [...new Set(ids)];
-    const held = new Map<string, T>();
-    for (const id of wanted) {
-      const value = known.get(id);
-      if (value !== undefined) held.set(id, touch(id, value));
+    const found = new Map<string, T>();
+    for (const id of ids) {
+      const entry = known.get(id);
+      if (entry) found.set(id, entry.value);
     }
-    const missing = wanted.filter((id) => !held.has(id));
-    if (missing.length > 0) for (const [id, value] of await read(missing)) held.set(id, touch(id, value));
-    for (const id of known.keys()) {
-      if (known.size <= most) break;
-      known.delete(id);
+    const missing = [...new Set(ids)].filter((id) => !found.has(id));
+    for (const [id, value] of missing.length > 0 ? await read(missing) : []) {
+      known.set(id, { value });
+      found.set(id, value);
     }
-    return held;
+    return found;
   };
 };
 

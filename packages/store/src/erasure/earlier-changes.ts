@@ -9,7 +9,6 @@ import { encodeCursor, pairCursor } from '../core/cursor.ts';
 import type { Page } from '../core/page.ts';
 import { registerKey } from '../register/references.ts';
 import { collectionNamed, ownerOf } from './record-name.ts';
-import { isByText } from './row.ts';
 import { pseudonymOf } from './subject.ts';
 import type { Treatments } from './treatments.ts';
 
@@ -42,11 +41,13 @@ export const earlierChanges =
     const [from, after] = pairCursor(cursor) ?? ['', ''];
     const erasures = await rows.erasures.find({ tenant }).toArray();
     const people = await Promise.all(
-      erasures.filter(isByText).map(async (erasure) => {
-        const { person } = erasure;
-        const own = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) });
-        return { person, customer: own?.customer, pseudonym: pseudonymOf(erasure) };
-      }),
+      erasures
+        .filter(({ byText }) => byText)
+        .map(async (erasure) => {
+          const { person } = erasure;
+          const own = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) });
+          return { person, customer: own?.customer, pseudonym: pseudonymOf(erasure) };
+        }),
     );
     const items: EarlierChange[] = [];
     if (people.length === 0) return { items };

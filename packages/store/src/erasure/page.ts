@@ -5,11 +5,10 @@ import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
-import { unshared } from './gather.ts';
 import { keptIds } from './ids.ts';
 import { entryOf } from './note.ts';
 import type { ErasureJob, Place } from './port.ts';
-import { type ErasureRow, erasureKey, jobOf, nextRound, placeOf } from './row.ts';
+import { type ErasureRow, erasureKey, jobOf, placeOf } from './row.ts';
 import { subjectOf } from './subject.ts';
 import type { Done, Step } from './work.ts';
 
@@ -74,17 +73,10 @@ export const takePage = (store: StoreContext, steps: Step[]) => {
       const _id = erasureKey(tenant, person);
       const row = await rows.erasures.findOne({ _id }, { session });
       // Somebody else has taken this page, or its answer got lost.
-      if (!row || !step || row.state !== 'queued' || !isAt(row, job.place) || row.identifiers === undefined)
-        return undefined;
-      if (row.ownAddresses === undefined) {
-        // An earlier release began it, and listed nothing for review.
-        const ownAddresses = await unshared(rows, session, row, row.identifiers);
-        const upgraded = { ...nextRound(row), ownAddresses, byText: true as const };
-        await rows.erasures.updateOne({ _id }, { $set: upgraded }, { session });
-        return jobOf({ ...row, ...upgraded });
-      }
-      const at = now();
+      if (!row || !step || row.state !== 'queued' || !isAt(row, job.place)) return undefined;
       const { identifiers, ownAddresses } = row;
+      if (!identifiers || !ownAddresses) return undefined;
+      const at = now();
       const subject = await subjectOf(rows, session, { ...row, identifiers, ownAddresses });
       const done = await step.page({ rows, session, values, ids, row, ...subject, now: at });
       const { counts: taken = {}, entries = [], set = {} } = done;

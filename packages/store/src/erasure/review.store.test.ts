@@ -8,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { reapplyErasures } from '../backup/reapply-erasures.ts';
 import { contextOf } from '../core/bulk-client.ts';
 import { openClient } from '../core/client.ts';
+import { markErasuresByText } from './format-11.ts';
 import { pseudonymOf } from './subject.ts';
 import { foundIn, now, scopeOf, tenant } from './testing/person.ts';
 import { tick } from './testing/tick.ts';
@@ -168,11 +169,12 @@ test('a text that was edited after its tick is not changed, but listed again', a
 });
 
 test('a sweep that an earlier release began goes on by identity, and its damage is listed until repaired', async () => {
-  const { store, rows, put, sweep, confirm, others } = await openWorld();
+  const { store, context, rows, put, sweep, confirm, others } = await openWorld();
   await confirm();
   const damaged = company.replace('高峰', pseudonymOf(await store.erasures.get(adm, 'gf')));
   await rows.registers.updateOne({ 'row.name': company }, { $set: { 'row.name': damaged } });
   await rows.erasures.updateMany({}, { $set: { step: 'events' }, $unset: { ownAddresses: '' } });
+  await markErasuresByText(context);
   const before = await others();
   expect(await sweep()).toMatchObject({ state: 'done', byText: true, review: { open: 10 } });
   expect(await others()).toEqual(before);

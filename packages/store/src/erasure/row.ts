@@ -20,7 +20,7 @@ export type ErasureRow = Omit<Erasure, 'state' | 'name'> & {
   after: string;
   /** What is searched for: gathered when it was confirmed, forgotten with the last page. */
   identifiers?: Identifiers;
-  /** The identifiers' addresses that nobody else has. Absent if a release that erased by text confirmed it. */
+  /** The identifiers' addresses that nobody else has. */
   ownAddresses?: Identifiers;
   /** The numbers of the tickets that the person requested or wrote to. */
   tickets?: string[];
@@ -49,9 +49,6 @@ const beforeSweeps = ['identity', 'accounts', 'register'];
 export const nextRound = ({ round, step }: ErasureRow): Partial<ErasureRow> =>
   beforeSweeps.includes(step) ? {} : { round: round + 1, step: firstSweep, after: '', kept: {}, blocked: [] };
 
-export const isByText = ({ byText, confirmed, ownAddresses }: ErasureRow): boolean =>
-  byText ?? (confirmed !== undefined && ownAddresses === undefined);
-
 export const erasureKey = (tenant: string, person: string): string => `${tenant}/${person}`;
 
 export const viewOf = (row: ErasureRow): Erasure => {
@@ -69,7 +66,7 @@ export const viewOf = (row: ErasureRow): Erasure => {
     remaining,
     retained,
     ...(row.review && { review: row.review }),
-    ...(isByText(row) && { byText: true }),
+    ...(row.byText && { byText: true }),
     ...(doneAt === undefined ? {} : { doneAt }),
     ...(error === undefined || error === '' ? {} : { error }),
   };

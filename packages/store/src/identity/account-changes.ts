@@ -3,6 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import type { AccountChange } from '@perennial/domain/people/account-change';
 import { type Person, personRow } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { accountChangeMessages } from '@perennial/messages/account-change';
 import { appendAudit } from '../audit/append.ts';
 import { type Cause, entryOf } from '../audit/entry.ts';

@@ -6,6 +6,7 @@ import { collectionsOf } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
 import { type Transact, transactor } from '../core/transaction.ts';
+import { migrateToFormat11 } from '../set-up/format-11.ts';
 import { linkRepository } from './links.ts';
 
 const client = new mongoose.mongo.MongoClient(freshDatabase());
@@ -42,8 +43,13 @@ test('a commit that went unanswered and is tried again has used the link, and no
   expect(noted).toBe(2);
 });
 
-test('an older release, which asks for no second factor, cannot find a recovery link', async () => {
+test('a recovery link and a session of format 10 work after the migration', async () => {
   const { secret } = await aLink('recovery');
-  expect(await context.rows.links.findOne({ _id: sha256(secret) })).toBeNull();
+  const { links, sessions } = context.rows;
+  const link = await links.findOneAndDelete({ _id: sha256(secret) });
+  await links.insertOne({ ...link, _id: `recovery/${link._id}` });
+  await sessions.insertOne({ _id: 'old' });
+  for (const _ of [1, 2]) await migrateToFormat11(context);
   expect(await linkRepository(context).use(secret, 'first')).toMatchObject({ purpose: 'recovery' });
+  expect(await sessions.findOne({ _id: 'old' })).toMatchObject({ idleMs: 900_000 });
 });

@@ -19,12 +19,6 @@ export const viewOfLink = ({ _id: _hash, usedBy: _call, ...link }: LinkRow): Lin
 
 export const unusedAt = (at: number) => ({ usedAt: { $exists: false }, expiresAt: { $gt: at } });
 
-/** An older release on the same store must not find a recovery link: it would accept it without the second factor. */
-const keyOf = (secret: string, purpose?: Link['purpose']): string =>
-  purpose === 'recovery' ? `recovery/${sha256(secret)}` : sha256(secret);
-
-const bySecret = (secret: string) => ({ _id: { $in: [keyOf(secret), keyOf(secret, 'recovery')] } });
-
 /** The link goes to the address that it was issued for, whatever else the person can be reached on. */
 const notifyOfLink = (
   link: Link,
@@ -85,7 +79,7 @@ export const linkRepository = ({ rows, transact, now }: StoreContext) => ({
       const cancelled = cancelEarlier
         ? (await rows.links.updateMany(earlier, { $set: { expiresAt: at } }, { session })).modifiedCount
         : 0;
-      await rows.links.insertOne({ _id: keyOf(secret, purpose), ...link }, { session });
+      await rows.links.insertOne({ _id: sha256(secret), ...link }, { session });
       const known = (await storedPerson(rows, session, tenant, person))?.contacts.email?.toLowerCase();
       const hasAccount = (await rows.logins.findOne({ tenant, person }, { session })) !== null;
       const isByVendor = purpose !== 'recovery' && scope.actor.id !== person;
@@ -121,14 +115,14 @@ export const linkRepository = ({ rows, transact, now }: StoreContext) => ({
   },
   /** By secret, used or not; whether it still holds is the caller's to judge. */
   async find(secret: string): Promise<Link | undefined> {
-    const row = await rows.links.findOne(bySecret(secret));
+    const row = await rows.links.findOne({ _id: sha256(secret) });
     return row ? viewOfLink(row) : undefined;
   },
   /** Once only: undefined where it was used before or is over. */
   use: (secret: string, requestId: string): Promise<Link | undefined> => {
     const usedBy = randomUUID();
     return transact(async (session) => {
-      const row = await rows.links.findOne(bySecret(secret), { session });
+      const row = await rows.links.findOne({ _id: sha256(secret) }, { session });
       // Written already, and the answer was lost on the way: nobody else has had it.
       if (row?.usedBy === usedBy) return viewOfLink(row);
       const usedAt = now();

@@ -39,8 +39,8 @@ export type SessionRow = {
   byCode?: true;
   createdAt: number;
   seenAt: number;
-  /** The vendor's idle timeout. Absent from sessions of earlier releases. */
-  idleMs?: number;
+  /** The vendor's idle timeout. */
+  idleMs: number;
   expiresAt: number;
   userAgent?: string;
   revokedAt?: number;

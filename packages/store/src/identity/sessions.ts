@@ -1,6 +1,6 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { isUnprivileged, rolesAt } from '@perennial/domain/people/roles';
-import { idleMs, sessionMs } from '@perennial/domain/people/sign-in';
+import { sessionMs } from '@perennial/domain/people/sign-in';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Cause } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -20,15 +20,8 @@ const keptMs = 30 * 86_400_000;
 const noAccount = 'portal-code';
 
 const viewOf = (row: SessionRow): Omit<KnownSession, 'roles'> => {
-  const {
-    _id: _hash,
-    expiresAt,
-    forgetAt: _f,
-    pendingCode: _c,
-    idleMs: timeoutMs = idleMs,
-    ...session
-  } = row;
-  return { ...session, endsAt: Math.min(row.seenAt + timeoutMs, expiresAt) };
+  const { _id, expiresAt, forgetAt: _forgetAt, pendingCode: _pendingCode, idleMs, ...session } = row;
+  return { ...session, endsAt: Math.min(row.seenAt + idleMs, expiresAt) };
 };
 
 export const sessionRepository = (context: StoreContext) => {

@@ -114,8 +114,7 @@ export const importRows =
     /** Undefined if the row stays as it is. */
     const planWrite = (one: RegisterRow<N>, found: Rows['registers'] | undefined) => {
       const { id } = one;
-      const old = found && { ...found, row: withoutSecret(found.row) };
-      checkUnchanged(id, old?.row ?? builtInRow(register, id));
+      checkUnchanged(id, found?.row ?? builtInRow(register, id));
       const row =
         register === 'rotas' && found
           ? editedRota(rotaRow.parse(found.row), rotaRow.parse(one), now())
@@ -144,12 +143,12 @@ export const importRows =
         ...(customer ? { customer } : {}),
         ...(site ? { site } : {}),
         row,
-        rev: (old?.rev ?? 0) + 1,
+        rev: (found?.rev ?? 0) + 1,
         ...(sealing ? { sealed: sealing.sealed } : {}),
       };
       const write: RowWrite = {
         next,
-        old,
+        old: found,
         by: scope,
         at: now(),
         reason,

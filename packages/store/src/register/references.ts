@@ -2,7 +2,6 @@
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { memberOf } from '@perennial/domain/input/salvage';
 import type { RegisterName } from '@perennial/domain/register/schema';
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
@@ -79,7 +78,7 @@ export const referenceFaults = async (
         errors.push({
           path: `/rows/${i}/${field}`,
           code: 'unknown',
-          ...withZh(msg('register.unknownReference', { id, register: target })),
+          ...msg('register.unknownReference', { id, register: target }),
         });
     });
   }

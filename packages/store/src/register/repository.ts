@@ -14,7 +14,6 @@ import { atOwnSites } from '../core/reach.ts';
 import type { Rows } from '../core/rows.ts';
 import { cached } from '../reference/cache.ts';
 import type { Wrapper } from '../secret/wrap.ts';
-import { withoutSecret } from '../webhook/sealed.ts';
 import { customerPeople } from './customer-people.ts';
 import { readPeople } from './people.ts';
 import type { PeopleFilter, PutResult } from './port.ts';
@@ -53,7 +52,7 @@ const visible = (scope: Scope, register: RegisterName, row: Rows['registers']): 
 
 /** Rows were parsed when they were put; parsing again turns what is stored into the type it had. */
 const rowOf = <N extends RegisterName>(register: N, stored: Rows['registers']): RegisterRow<N> =>
-  registers[register].parse(withoutSecret(stored.row)) as RegisterRow<N>;
+  registers[register].parse(stored.row) as RegisterRow<N>;
 
 export const registerRepository = (store: StoreContext, wrapper: Wrapper | undefined) => {
   const { rows } = store;

@@ -3,6 +3,7 @@ import { type Clause, clausesOf, isQuestion, withAlternatives } from '@perennial
 import { simplify } from '@perennial/domain/search/simplify';
 import { excerpt, type Matcher, matcherOf } from '@perennial/domain/search/snippet';
 import { synonymsIn } from '@perennial/domain/search/synonyms';
+import retry from 'p-retry';
 import type { Collections } from '../core/collections.ts';
 import { hiddenFrom } from '../ticket/readers.ts';
 import { keyOf, readDocuments, refOf } from './documents.ts';
@@ -81,15 +82,12 @@ export const searchQuery = (rows: Collections, stored: SegmentRows) => {
     });
   };
 
-  const rankCurrent = async (...args: Parameters<typeof rankIndex>): Promise<Ranking> => {
-    for (let attempt = 1; ; attempt += 1) {
-      try {
-        return await rankIndex(...args);
-      } catch (e) {
-        if (!(e instanceof SegmentGone) || attempt === 5) throw e;
-      }
-    }
-  };
+  const rankCurrent = (...args: Parameters<typeof rankIndex>): Promise<Ranking> =>
+    retry(() => rankIndex(...args), {
+      retries: 4,
+      minTimeout: 0,
+      shouldRetry: ({ error }) => error instanceof SegmentGone,
+    });
 
   return async (scope: Scope, given: SearchQuery): Promise<SearchHit[]> => {
     const query = { ...given, q: simplify(given.q) };

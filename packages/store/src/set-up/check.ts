@@ -10,6 +10,7 @@ import { dataKeyBinding } from '../secret/key-ring.ts';
 import { type Binding, opens, type Wrapper, wrapper } from '../secret/wrap.ts';
 import { formatOf, setUp, storeFormat } from './format.ts';
 import { StoreNotUsable } from './not-usable.ts';
+import { encryptWebhookSecrets } from './webhook-secrets.ts';
 
 const wireVersionOfMongoDb7 = 21;
 const checkBinding: Binding = { purpose: 'key-check', tenant: '', id: 'store' };
@@ -81,5 +82,7 @@ export const checkSetUp = async (
   const missing = await missingIndexes(db, { ...recordLayouts, jobs: true });
   if (format < storeFormat || missing.length > 0 || (await needsJobBackfill(context)))
     await setUp(uri, context);
-  if (ring) await checkMasterKey(context, ring);
+  if (!ring) return;
+  await checkMasterKey(context, ring);
+  await encryptWebhookSecrets(context, wrapper(ring));
 };

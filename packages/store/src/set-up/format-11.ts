@@ -1,11 +1,12 @@
 /** The steps from any earlier format to format 11. Each can be repeated. */
 
+import { idleMs } from '@perennial/domain/people/sign-in';
 import { perRecordType } from '@perennial/domain/record/layout';
 import { firstDeadline } from '@perennial/domain/ticket/open';
 import type { StoreContext } from '../core/context.ts';
 import { dropIndexIfPresent } from '../core/indexes.ts';
 import { withdrawStaffOnly } from '../credit/withdraw-staff-only.ts';
-import { renewPseudonyms } from '../erasure/renew-pseudonyms.ts';
+import { markErasuresByText, renewPseudonyms } from '../erasure/format-11.ts';
 import { backfillKeyCreators } from '../key/backfill-creators.ts';
 import { noticeJobs } from '../notice/row.ts';
 import { completeTickets } from '../ticket/complete-records.ts';
@@ -38,14 +39,27 @@ const dropShorterIndexes = async ({ rows }: StoreContext): Promise<void> => {
   await Promise.all(Object.values(dropped));
 };
 
+/** Every session gets an idle timeout, and a recovery link the same kind of key as any other link. */
+const completeSignIns = async ({ rows, transact }: StoreContext): Promise<void> => {
+  await rows.sessions.updateMany({ idleMs: { $exists: false } }, { $set: { idleMs } });
+  const prefix = /^recovery\//;
+  for await (const { _id } of rows.links.find({ _id: prefix }))
+    await transact(async (session) => {
+      const link = await rows.links.findOneAndDelete({ _id }, { session });
+      if (link) await rows.links.insertOne({ ...link, _id: _id.replace(prefix, '') }, { session });
+    });
+};
+
 export const migrateToFormat11 = async (context: StoreContext): Promise<void> => {
   await keepFormerDefaults(context);
   await withdrawStaffOnly(context);
   await listPlanSecrets(context);
   await backfillKeyCreators(context);
+  await markErasuresByText(context);
   await renewPseudonyms(context);
   await dropEachDatabase(context);
   await completeTickets(context);
   await completeOpenings(context);
+  await completeSignIns(context);
   await dropShorterIndexes(context);
 };

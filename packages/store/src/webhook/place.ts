@@ -22,7 +22,7 @@ export const placeSecret =
     found: Rows['registers'] | undefined,
     given: string | undefined,
   ): Placed => {
-    const old = found && sealer.of(found);
+    const old = found?.sealed;
     if (!old) {
       const secret = given ?? newSecret();
       const change = { path: '/secretRev', old: null, new: 1 };

@@ -129,26 +129,13 @@ test("nothing is told of, or done to, what is switched off, not there, another v
   expect(await trail()).toHaveLength(1);
 });
 
-test('what an earlier release left in the clear is delivered with, shown to nobody, and sealed once', async () => {
+test('a secret that format 1 stored as plain text is encrypted once, when a process starts', async () => {
   await leaveInTheClear();
+  await Promise.all([store.checkSetUp(), store.checkSetUp()]);
   expect(await secrets()).toEqual([own]);
   expect(await store.registers.get(scope, 'webhooks', 'hook')).not.toHaveProperty('secret');
-  expect(await store.webhooks.sealClear()).toBe(1);
-  expect(await store.webhooks.sealClear()).toBe(0);
-  expect(await secrets()).toEqual([own]);
   expect(JSON.stringify(await stored.findOne({ _id: `${tenant}/webhooks/hook` }))).not.toContain('whsec_');
-  expect((await trail()).at(-1)).toEqual(['webhook.secret-sealed', [[1, 1]]]);
-});
-
-test('a row in the clear that is put or rotated first is sealed by that', async () => {
-  await leaveInTheClear();
-  await put();
-  expect(await store.webhooks.sealClear()).toBe(0);
-  expect(await secrets()).toEqual([own]);
-  await leaveInTheClear();
-  const turned = await store.webhooks.rotate(scope, 'hook', { reason: 'yearly', overlapMs: hour });
-  expect(await store.webhooks.sealClear()).toBe(0);
-  expect(await secrets()).toEqual([turned?.secret, own]);
+  expect((await trail()).filter(([action]) => action === 'webhook.secret-sealed')).toHaveLength(1);
 });
 
 test('a secret moved to another webhook, or under another master key, does not open', async () => {

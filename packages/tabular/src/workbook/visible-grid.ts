@@ -1,6 +1,5 @@
 /** What a user sees on opening a workbook: one visible sheet, without its hidden rows. */
 
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { cellReference } from '../cell-text.ts';
 import { TableError } from '../error.ts';
@@ -68,7 +67,7 @@ const fillMerged = async (sheet: Sheet, visible: SheetRow[], hidden: number[], {
 
 const skipped = ({ name, hidden }: Sheet): Note => ({
   code: 'sheet',
-  ...(hidden ? withZh(msg('table.hiddenSheet', { name })) : withZh(msg('table.otherSheet', { name }))),
+  ...(hidden ? msg('table.hiddenSheet', { name }) : msg('table.otherSheet', { name })),
 });
 
 const gridOf = async (sheet: Sheet, limit: number, notes: Note[]): Promise<Grid> => {
@@ -79,7 +78,7 @@ const gridOf = async (sheet: Sheet, limit: number, notes: Note[]): Promise<Grid>
   if (hidden.length > 0)
     notes.push({
       code: 'row',
-      ...withZh(msg('table.hiddenRows', { lines })),
+      ...msg('table.hiddenRows', { lines }),
     });
   return {
     sheet: sheet.name,

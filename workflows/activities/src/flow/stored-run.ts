@@ -1,20 +1,19 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-
-const [attempts, pauseMs] = [50, 100];
+import retry from 'p-retry';
 
 /**
  * A workflow drafts an approval while it stores its own record. This waits for the record that lists the approval, so
  * that a summary never states the facts of an earlier moment.
  * @throws Error after 5 s; the activity is then retried.
  */
-export const storedRun = async <Run extends { approvals: readonly { no: string }[] }>(
+export const storedRun = <Run extends { approvals: readonly { no: string }[] }>(
   approval: string,
   read: () => Promise<Run | undefined>,
-): Promise<Run> => {
-  for (let attempt = 0; attempt < attempts; attempt += 1) {
-    const run = await read();
-    if (run?.approvals.some(({ no }) => no === approval)) return run;
-    await sleep(pauseMs);
-  }
-  throw new Error(`Failed to draft approval ${approval}: its run is not stored yet`);
-};
+): Promise<Run> =>
+  retry(
+    async () => {
+      const run = await read();
+      if (run?.approvals.some(({ no }) => no === approval)) return run;
+      throw new Error(`Failed to draft approval ${approval}: its run is not stored yet`);
+    },
+    { maxRetryTime: 5_000, retries: 50, minTimeout: 100, factor: 1 },
+  );

@@ -1,21 +1,12 @@
-/** The Temporal SDK aggregates its metrics natively and serves them on a port of its own, which `/metrics` includes. */
-import { once } from 'node:events';
-import { type AddressInfo, createServer } from 'node:net';
 import type { Logger } from '@perennial/service-kit/logger';
 import { Runtime, type RuntimeOptions } from '@temporalio/worker';
+import getPort from 'get-port';
 
-const freeAddress = async (): Promise<string> => {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return `127.0.0.1:${port}`;
-};
-
+const host = '127.0.0.1';
 const latenessBuckets = [0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 3_600];
 
 const install = async (service: string, options: RuntimeOptions, attempts = 3): Promise<string> => {
-  const bindAddress = await freeAddress();
+  const bindAddress = `${host}:${await getPort({ host })}`;
   const prometheus = {
     bindAddress,
     countersTotalSuffix: true,

@@ -24,7 +24,7 @@ const signInBrowser = async (cli: Cli, no: string, choices: Choices): Promise<vo
   if (!(await cli.openBrowser?.(url.href))) cli.note(t('approval.noBrowser'));
 };
 
-const signAtTerminal = async (cli: Cli, no: string, choices: Choices): Promise<void> => {
+export const signAtTerminal = async (cli: Cli, no: string, choices: Choices): Promise<void> => {
   const { challenge, manifest, basis } = (
     await cli.intake.post('/v1/approvals/{no}/challenge', { no, body: choices })
   ).body;

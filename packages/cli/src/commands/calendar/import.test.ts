@@ -120,7 +120,7 @@ test('where a notice comes from is said in the query', async () => {
 test('the dates that an import removes and adds are listed, with what it ignored', async () => {
   const removed = [{ date: '2027-10-09', kind: 'make-up', name: 'Make-up working day', nameZh: '调休上班' }];
   const added = [{ date: '2027-12-31', kind: 'holiday', name: 'Party' }];
-  const ignored = [{ code: 'event', message: 'ignored "秋分"', zh: '已忽略“秋分”' }];
+  const ignored = [{ code: 'event', message: '已忽略“秋分”' }];
   api.reply({ body: applied({ run: undefined, removed, added, ignored }) });
   const { out } = await perennial(
     'calendar',
@@ -158,14 +158,14 @@ test('a dry run prints what would move, and asks for nothing more', async () => 
 test('due instants are shown in the zone of the reader', async () => {
   const cli = terminal({ cwd: folder.dir, timeZone: 'America/New_York' });
   api.reply({ body: { ...applied(), ...anImpact() } });
-  const argv = ['calendar', 'apply', 'office.yaml', '--dry-run'];
+  const argv = ['calendar', 'import', 'office.yaml', '--dry-run'];
   const { out } = await cli('--intake', api.url, '--key', 'k', ...argv);
   expect(out).toContain('2026-02-23 22:30:00  2026-02-24 22:30:00');
 });
 
 test('what is there already changes nothing', async () => {
   api.reply({ body: applied({ created: false, contracts: [], run: undefined }) });
-  const { out } = await perennial('calendar', 'apply', 'office.yaml', '--lang', 'zh-CN');
+  const { out } = await perennial('calendar', 'import', 'office.yaml', '--lang', 'zh-CN');
   expect(out).toBe('日历        cn-office\n版本        3\n待重算工单  无\n\n内容没有变化，未创建新版本。\n');
 });
 
@@ -177,7 +177,7 @@ test('--wait follows the run before the list is printed, and failed tickets end 
     { body: { ...aRun(), items: [failed] } },
     { body: { run: aRun(), items: [failed], totals: anImpact().totals } },
   );
-  const { code, out, err } = await perennial('calendar', 'apply', 'office.yaml', '--wait', '600');
+  const { code, out, err } = await perennial('calendar', 'import', 'office.yaml', '--wait', '600');
   expect(code).toBe(1);
   expect(asked()).toEqual([
     'POST /v1/calendars',
@@ -194,7 +194,7 @@ test('--wait follows the run before the list is printed, and failed tickets end 
 test('--json prints the answer as it came, without the list', async () => {
   const body = '{ "calendar":{"id":"cn-office","version":3},"created":true,"run":{"id":"r-1","total":2.0} }';
   api.reply({ status: 201, body });
-  expect(await perennial('calendar', 'apply', 'office.yaml', '--json')).toEqual({
+  expect(await perennial('calendar', 'import', 'office.yaml', '--json')).toEqual({
     code: 0,
     out: `${body}\n`,
     err: '',

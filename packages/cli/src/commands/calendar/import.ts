@@ -41,7 +41,6 @@ const isNotice = ({ name, bytes, type }: NamedFile): boolean => {
 export const addCalendarImport: AddCommands = (parent, cli) => {
   const { intake } = cli;
   importCommand(parent, 'import')
-    .alias('apply')
     .argument('<file>')
     .option('--calendar <id>')
     .addOption(integer('--year <year>'))

@@ -67,7 +67,7 @@ export const importedSheet = (result: ImportResult, dryRun: boolean | undefined)
     counted('datesAdded', result.added?.map(dateText)),
     counted(
       'notImported',
-      result.ignored?.map(({ message, zh }) => inLanguage(message, zh)),
+      result.ignored?.map(({ message }) => message),
     ),
     !result.created && t('contract.unchanged'),
   );

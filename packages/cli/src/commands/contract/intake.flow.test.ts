@@ -100,7 +100,7 @@ test('an import shows the changed fields and what it ignored; --replace resets t
 });
 
 test('the shipped files are taken: calendar, contract, the example notice', async () => {
-  expect(await fine('calendar', 'apply', 'cn-office.yaml')).toMatch(/^Version +1$/m);
+  expect(await fine('calendar', 'import', 'cn-office.yaml')).toMatch(/^Version +1$/m);
   expect(await fine('contract', 'diff', 'annual-contract.yaml')).toContain(
     'This contract does not exist yet',
   );

@@ -1,6 +1,6 @@
 /** Commands that start, stop and check Perennial. Each loads its implementation only when it runs. */
 
-import { Argument, type Command, Option } from '@commander-js/extra-typings';
+import { Argument, type Command } from '@commander-js/extra-typings';
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { CliFailure, exitCode, failure } from '@perennial/cli-kit/failure';
 import { t } from '@perennial/cli-kit/language';
@@ -14,11 +14,8 @@ export const dataCommand = (program: Command, name: string) => program.command(n
 export const addStack: AddCommands = (program, cli) => {
   const { cwd, flags } = cli;
   const log = (line: string): void => cli.err(`${line}\n`);
-  // `npm start` and `npm stop` call it `--dir`.
-  const dirAlias = () => new Option('--dir <dir>').hideHelp();
 
   dataCommand(program, 'up')
-    .addOption(dirAlias())
     .option('--port-base <n>')
     .option('--demo')
     .option('--no-demo')
@@ -29,15 +26,13 @@ export const addStack: AddCommands = (program, cli) => {
     .action(async (options) => {
       const { upCommand } = await import('@perennial/operator/run/up');
       // An interrupted start may leave connections open.
-      process.exit(await upCommand({ ...options, data: flags.data ?? options.dir }, cwd, log));
+      process.exit(await upCommand({ ...options, data: flags.data }, cwd, log));
     });
 
-  dataCommand(program, 'down')
-    .addOption(dirAlias())
-    .action(async ({ dir }) => {
-      const { downCommand } = await import('@perennial/operator/run/down');
-      cli.out(`${await downCommand(flags.data ?? dir ?? cli.settings.data, cwd)}\n`);
-    });
+  dataCommand(program, 'down').action(async () => {
+    const { downCommand } = await import('@perennial/operator/run/down');
+    cli.out(`${await downCommand(flags.data ?? cli.settings.data, cwd)}\n`);
+  });
 
   program
     .command('serve')

@@ -2,7 +2,7 @@ import type { Command } from '@commander-js/extra-typings';
 import type { Cli } from '@perennial/cli-kit/cli';
 import { documentTypes, importCommand, readUpload, tableTypes } from '@perennial/cli-kit/files/read';
 import { faultLine } from '@perennial/cli-kit/http/problem';
-import { inLanguage, locale, t } from '@perennial/cli-kit/language';
+import { locale, t } from '@perennial/cli-kit/language';
 import { choice } from '@perennial/cli-kit/options/common';
 import { withReason } from '@perennial/cli-kit/options/reason';
 import { formatMoney, formatTime, labelled, lines, section } from '@perennial/cli-kit/output/format';
@@ -56,7 +56,7 @@ const importSheet = (register: string, file: string, result: RegisterImport): st
     ),
     section(
       t('register.ignored'),
-      ignored?.map(({ message, zh }) => inLanguage(message, zh)),
+      ignored?.map(({ message }) => message),
     ),
     section(
       t('register.warnings'),

@@ -181,8 +181,8 @@ test.each(table)(
     const { code, err } = await perennial('ticket', step, 'T-1001', ...options);
     expect(err).toBe('');
     expect(code).toBe(0);
-    expect(api.seen).toHaveLength(1);
-    const [seen] = api.seen;
+    const [seen, ...more] = api.seen.filter(({ method }) => method !== 'GET');
+    expect(more).toEqual([]);
     expect(`${seen?.method} ${seen?.path}`).toBe(`POST /v1/tickets/T-1001/${name}`);
     expect(JSON.parse(seen?.body ?? '')).toEqual(body);
     expect(seen?.headers).toMatchObject({
@@ -193,6 +193,14 @@ test.each(table)(
     expect(commandBodies[name].safeParse(body).success).toBe(true);
   },
 );
+
+test('approve asks to sign the approval of a fix that has a policy', async () => {
+  api.reply({ body: aTicket({ pendingApproval: { no: 'T-1001.fix.1', attempt: 1 } }) });
+  await perennial('ticket', 'approve', 'T-1001', '--verdict', 'reject', '--reason', 'no rollback');
+  const { path, body } = api.seen.at(-1);
+  expect(path).toBe('/v1/approvals/T-1001.fix.1/challenge');
+  expect(JSON.parse(body)).toEqual({ purpose: 'approve', verdict: 'reject', reason: 'no rollback' });
+});
 
 test.each([
   [['triage', 'T-1001', '--class', 'weather'], 'Use one of: configuration'],

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
-import type { AddCommands } from '@perennial/cli-kit/cli';
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
 import type { BodyOf } from '@perennial/cli-kit/http/api';
 import { t } from '@perennial/cli-kit/language';
 import { type BodyOptions, bodyOptions, keysOf, required } from '@perennial/cli-kit/options/body';
@@ -17,6 +17,7 @@ import {
   ticketChannels,
   urgencies,
 } from '@perennial/domain/ticket/rules';
+import { signAtTerminal } from '../approval/approve.ts';
 import { ticketSheet } from './render.ts';
 
 const nextStep = (text: string, now: number) => {
@@ -150,12 +151,25 @@ export const commandNames: Partial<Record<PostedCommand, string>> = {
   messages: 'message',
 };
 
+type FixDecision = BodyOf<'/v1/tickets/{no}/approve'>;
+
+/** Signs the fix's approval, as `perennial approve` does. Returns false if the fix needs no signatures. */
+const signFix = async (cli: Cli, no: string, { verdict, reason }: FixDecision): Promise<boolean> => {
+  const approval = (await cli.intake.get('/v1/tickets/{no}', { no })).body.pendingApproval?.no;
+  if (approval !== undefined) await signAtTerminal(cli, approval, { purpose: 'approve', verdict, reason });
+  return approval !== undefined;
+};
+
 export const addTicketSteps: AddCommands = (ticket, cli) => {
   for (const name of keysOf(ticketSteps)) {
     const path = `/v1/tickets/{no}/${name}` as const;
     const command = ticket.command(commandNames[name] ?? name).argument('<no>');
     const body = bodyOptions<BodyOf<typeof path>>(command, cli, ticketSteps[name]);
-    command.action((no) => cli.print(cli.intake.post(path, { no, body: body() }), ticketSheet));
+    command.action(async (no) => {
+      const given = body();
+      if (name === 'approve' && (await signFix(cli, no, given as FixDecision))) return;
+      await cli.print(cli.intake.post(path, { no, body: given }), ticketSheet);
+    });
   }
   const path = '/v1/tickets/{no}/refile';
   const refile = ticket.command('refile').argument('<no>');

@@ -63,5 +63,5 @@ export const calendarResultSchema = model('CalendarResult', {
 
 export const holidayResultSchema = model('HolidayResult', {
   ...calendarResultSchema.shape,
-  ignored: z.array(z.object({ message: z.string(), ...messageFields, zh: z.string(), code: z.string() })),
+  ignored: z.array(z.object({ message: z.string(), ...messageFields, code: z.string() })),
 });

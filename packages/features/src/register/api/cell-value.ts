@@ -2,16 +2,14 @@
 import { isTimeZone } from '@perennial/domain/calendar/zone';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { plainName } from '@perennial/domain/input/nearest';
-import { withZh } from '@perennial/messages/localize';
-import { msg } from '@perennial/messages/message';
+import { type Message, msg } from '@perennial/messages/message';
 import { codeText, cutNumberMessage, isCutNumber, isScientific } from '@perennial/tabular/cell-text';
 import { parseDateCell } from '@perennial/tabular/date-cell';
 import { type DateOrder, instantText, parseTime } from '@perennial/tabular/dates';
-import type { BilingualMessage } from '@perennial/tabular/error';
 import type { Column } from './columns.ts';
 
 /** `value` undefined: the cell says `null`, which clears its field. */
-export type CellResult = { value: unknown } | { fault: BilingualMessage & { code: string } };
+export type CellResult = { value: unknown } | { fault: Message & { code: string } };
 
 export type CellContext = { dateOrder: DateOrder | undefined; timeZone: string; stored: unknown };
 
@@ -76,7 +74,7 @@ const jsonOf = (text: string): CellResult => {
     return { value: JSON.parse(text) };
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    return { fault: { code: 'json', ...withZh(msg('register.cellNotJson', { detail: error.message })) } };
+    return { fault: { code: 'json', ...msg('register.cellNotJson', { detail: error.message }) } };
   }
 };
 
@@ -89,7 +87,7 @@ const itemOf = (text: string, { type, choices }: Column): string => {
 };
 
 const rounded = (text: string): CellResult => ({
-  fault: { code: 'rounded', ...withZh(cutNumberMessage(text)) },
+  fault: { code: 'rounded', ...cutNumberMessage(text) },
 });
 
 export const cellValue = (text: string, column: Column, context: CellContext): CellResult => {

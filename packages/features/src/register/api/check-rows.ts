@@ -6,7 +6,6 @@ import { roleCode } from '@perennial/domain/register/roles';
 import type { Person, RegisterName, RegisterRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { customerRoles } from '@perennial/domain/scope/rules';
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { findRecipients } from '@perennial/store/delivery/recipients';
@@ -32,7 +31,7 @@ const duplicates = (rows: readonly unknown[], at: At): FieldFault[] => {
       {
         path: `${at(i)}/id`,
         code: 'duplicate',
-        ...withZh(msg('register.duplicate', { id, place: at(before) })),
+        ...msg('register.duplicate', { id, place: at(before) }),
       },
     ];
   });
@@ -58,7 +57,7 @@ const customersAsStaff = (rows: readonly unknown[], known: readonly Person[], at
         ? domains.has(domainOf(row) ?? '')
         : roles.some((role) => customerRoles.some((one) => one === role));
     return isDoubtful && !memberOf(row, 'customer')
-      ? { path: `${at(i)}/customer`, code: 'required', ...withZh(msg('register.customerOrStaff')) }
+      ? { path: `${at(i)}/customer`, code: 'required', ...msg('register.customerOrStaff') }
       : [];
   });
 };

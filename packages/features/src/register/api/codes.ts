@@ -5,7 +5,6 @@ import { suggest } from '@perennial/domain/input/nearest';
 import { memberOf, membersOf } from '@perennial/domain/input/salvage';
 import type { RegisterName } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
 import { rowsIn } from '../rows.ts';
@@ -67,20 +66,18 @@ const faultOf = (path: string, text: string, target: Target, { codes, find }: Vo
     return {
       path,
       code: 'ambiguous',
-      ...withZh(msg('register.ambiguous', { text, register: target, ids: matches })),
+      ...msg('register.ambiguous', { text, register: target, ids: matches }),
     };
   return {
     path,
     code: 'unknown',
     ...(target === 'roles'
-      ? withZh(msg('register.unknownRole', { text, roles: codes }))
-      : withZh(
-          msg('register.unknownCode', {
-            text,
-            register: target,
-            hint: codes.length > 1_000 ? '' : suggest(text, codes),
-          }),
-        )),
+      ? msg('register.unknownRole', { text, roles: codes })
+      : msg('register.unknownCode', {
+          text,
+          register: target,
+          hint: codes.length > 1_000 ? '' : suggest(text, codes),
+        })),
   };
 };
 

@@ -1,6 +1,7 @@
 /** A file to import, whatever its format. */
+
 import type { FieldFault } from '@perennial/domain/errors';
-import type { BilingualMessage } from '@perennial/tabular/error';
+import type { Message } from '@perennial/messages/message';
 import type { Note } from '@perennial/tabular/grid';
 import type { At } from './check-rows.ts';
 import type { Patch } from './merge.ts';
@@ -16,7 +17,7 @@ export type ImportRow = {
   patch: (
     stored: unknown,
     timeZone: string,
-    report: (field: string, fault: BilingualMessage & { code: string }) => void,
+    report: (field: string, fault: Message & { code: string }) => void,
   ) => Patch;
 };
 

@@ -2,7 +2,6 @@ import { isTimeZone } from '@perennial/domain/calendar/zone';
 import type { FieldFault } from '@perennial/domain/errors';
 import { faultsOf } from '@perennial/domain/input/faults';
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 
 /** A name that is no time zone would make every instant of the row's tickets unwritable. */
@@ -16,7 +15,7 @@ const zoneFaults = (row: unknown, at: string): FieldFault[] =>
         {
           path: `${at}/timeZone`,
           code: 'unknown',
-          ...withZh(msg('input.timeZone')),
+          ...msg('input.timeZone'),
         },
       ]
     : [];

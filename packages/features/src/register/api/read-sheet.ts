@@ -4,7 +4,6 @@ import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { memberOf } from '@perennial/domain/input/salvage';
 import type { RegisterName } from '@perennial/domain/register/schema';
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
 import { placed } from '@perennial/tabular/error';
@@ -38,7 +37,7 @@ const settleAddress = (register: RegisterName, { header, rows, notes }: Table<st
   else
     notes.push({
       code: 'column',
-      ...withZh(msg('register.addressIgnored')),
+      ...msg('register.addressIgnored'),
     });
 };
 

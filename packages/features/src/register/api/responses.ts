@@ -56,14 +56,7 @@ export const registerImportSchema = model('RegisterImport', {
   customers: z.array(importedCustomer).optional().describe('Of a workbook of customers'),
   approvals: z.array(z.string()).optional().describe('Corrections that wait for a signature'),
   ignored: z
-    .array(
-      z.object({
-        message: z.string(),
-        ...messageFields,
-        zh: z.string(),
-        code: z.enum(['sheet', 'column', 'row']),
-      }),
-    )
+    .array(z.object({ message: z.string(), ...messageFields, code: z.enum(['sheet', 'column', 'row']) }))
     .optional(),
   changes: z
     .array(

@@ -3,7 +3,6 @@
 import { halfWidth } from '@perennial/domain/input/half-width';
 import type { MoneyUnit } from '@perennial/domain/input/money';
 import { isBlank } from '@perennial/domain/ticket-import/vocabulary';
-import { withZh } from '@perennial/messages/localize';
 import { type Message, msg } from '@perennial/messages/message';
 import { cellReference } from '@perennial/tabular/cell-text';
 import { placed, sheetError, TableError } from '@perennial/tabular/error';
@@ -115,9 +114,9 @@ const rowsOf = async (
       ),
     );
     notes.push(
-      ...own.map(({ code, zh: _, ...cause }) => ({
+      ...own.map(({ code, ...cause }) => ({
         code,
-        ...withZh(placed({ sheet: grid.sheet }, code === 'column' ? withConsequence(cause) : cause)),
+        ...placed({ sheet: grid.sheet }, code === 'column' ? withConsequence(cause) : cause),
       })),
     );
     return rows.map(({ line, values, merged = {} }) => ({
@@ -158,7 +157,7 @@ export const readRows = async (
     throw new TableError('header', msg('workbook.tickets'));
   for (const other of all)
     if (!chosen.includes(other))
-      notes.push({ code: 'sheet', ...withZh(msg('table.otherSheet', { name: other.grid.sheet ?? '' })) });
+      notes.push({ code: 'sheet', ...msg('table.otherSheet', { name: other.grid.sheet ?? '' }) });
   const sheets: Row[][] = [];
   const found: Found = { notes, struck: [], otherAmounts: [] };
   for (const one of chosen) sheets.push(await rowsOf(one, found, options, chosen.length > 1));

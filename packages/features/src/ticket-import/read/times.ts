@@ -42,10 +42,7 @@ export const readTime = (
     text = text.replace(shortYear, (_, date, _mark, year: string) => `${date}${fullYear(year)}`);
   }
   const parsed = parseDateCell(text, order);
-  if ('fault' in parsed) {
-    const { zh: _, ...fault } = dateFault(parsed.fault.code, cell).fault;
-    return fault;
-  }
+  if ('fault' in parsed) return dateFault(parsed.fault.code, cell).fault;
   const { date, time = '00:00:00', offset = '' } = parsed;
   return timeZone === undefined ? `${date}T${time}${offset}` : instantText(parsed, timeZone);
 };

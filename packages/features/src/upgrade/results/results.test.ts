@@ -1,3 +1,4 @@
+import { localize } from '@perennial/messages/localize';
 import { evidenceIn, matchesCode } from '@perennial/messages/message';
 import { sheetOf, xlsxOf } from '@perennial/tabular/testing/workbook';
 import * as fc from 'fast-check';
@@ -187,5 +188,6 @@ test.each<[string, Content]>([
   ['tooLarge', '1\n'.repeat(50_001)],
   ['tooLarge', ','.repeat(1_000_001)],
 ])('refuses a file in both languages: %s (%#)', async (code, content) => {
-  await expect(read(content)).rejects.toMatchObject({ fault: { code, zh: expect.stringMatching(/请/) } });
+  const { fault } = await read(content).catch((error) => error);
+  expect([fault.code, localize(fault, 'zh-CN')]).toEqual([code, expect.stringMatching(/请/)]);
 });

@@ -1,7 +1,6 @@
 /** Dates, ranges and lists as notices write them: `2027-02-05~2027-02-13`, `2月5日（周五）至13日`, `2027/1/31、2/14`. */
 import { dateOf, dayOf } from '@perennial/domain/calendar/dates';
 import { halfWidth } from '@perennial/domain/input/half-width';
-import { withZh } from '@perennial/messages/localize';
 import { type Message, msg } from '@perennial/messages/message';
 import { parseDateCell } from '@perennial/tabular/date-cell';
 import type { DateFault, DateOrder } from '@perennial/tabular/dates';
@@ -13,7 +12,7 @@ const dayOnly = /^(\d{1,2})\s*[日号]?$/;
 const rangeMark = /\s*(?:~|至|到|\.\.+|\bto\b|-+)\s*/gi;
 const maxDays = 366;
 
-const fault = (message: Message): DateFault => ({ fault: { code: 'date', ...withZh(message) } });
+const fault = (message: Message): DateFault => ({ fault: { code: 'date', ...message } });
 
 /** A date may leave out the year and month of the one `before` it. */
 const oneDate = (text: string, { year, order }: DateContext, before?: string): string | DateFault => {

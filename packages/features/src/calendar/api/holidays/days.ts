@@ -1,10 +1,9 @@
 /** Turns the rows of a holiday file into checked days. */
 import { dayOf, weekdayOf } from '@perennial/domain/calendar/dates';
 import type { FieldFault } from '@perennial/domain/errors';
-import { withZh } from '@perennial/messages/localize';
-import { messageOf, msg } from '@perennial/messages/message';
+import { type Message, messageOf, msg } from '@perennial/messages/message';
 import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
-import { type BilingualMessage, placed } from '@perennial/tabular/error';
+import { placed } from '@perennial/tabular/error';
 import { type DateContext, datesIn } from './date-ranges.ts';
 import type { HolidayRow, HolidayRows } from './rows.ts';
 import { type DayKind, kindOf, kindWords, makeUpNames, namesOf } from './words.ts';
@@ -27,12 +26,12 @@ const yearOf = (rows: readonly HolidayRow[], context: DateContext): number | und
 };
 
 const messages = {
-  kind: (kind: string): BilingualMessage => withZh(msg('holidays.badKind', { kind, kinds: kindWords })),
-  name: withZh(msg('holidays.name', { max: maxName })),
-  year: (date: string, year: number): BilingualMessage => withZh(msg('holidays.otherYear', { date, year })),
-  duplicate: (date: string, first: string): BilingualMessage =>
-    withZh(msg('calendar.duplicateDate', { date, earlier: first })),
-  weekday: (date: string): BilingualMessage => withZh(msg('holidays.weekday', { date })),
+  kind: (kind: string): Message => msg('holidays.badKind', { kind, kinds: kindWords }),
+  name: msg('holidays.name', { max: maxName }),
+  year: (date: string, year: number): Message => msg('holidays.otherYear', { date, year }),
+  duplicate: (date: string, first: string): Message =>
+    msg('calendar.duplicateDate', { date, earlier: first }),
+  weekday: (date: string): Message => msg('holidays.weekday', { date }),
 };
 
 /** Returns all errors at once. `year` is undefined only if no row has a date. */
@@ -47,16 +46,16 @@ export const daysOf = (
     errors.push({
       path: '/year',
       code: 'year',
-      ...withZh(msg('holidays.fileYear', { found: read.year, year: String(year) })),
+      ...msg('holidays.fileYear', { found: read.year, year: String(year) }),
     });
   const days: HolidayDay[] = [];
   const seen = new Map<string, string>();
   for (const row of read.rows) {
     const line = /^\/line\/(\d+)$/.exec(row.path)?.[1];
-    const refuse = (field: 'date' | 'kind' | 'name', code: string, fault: BilingualMessage): void => {
+    const refuse = (field: 'date' | 'kind' | 'name', code: string, fault: Message): void => {
       const cause = placed(row.places?.[field] ?? {}, fault);
       const message = line ? msg('table.atLine', { line, cause: messageOf(cause) }) : messageOf(cause);
-      errors.push({ path: `${row.path}/${field}`, code, ...message, zh: cause.zh });
+      errors.push({ path: `${row.path}/${field}`, code, ...message });
     };
     const found = datesIn(row.dates, { year, order });
     const dates = Array.isArray(found) ? found : [];

@@ -1,6 +1,5 @@
 /** Tells days off and make-up days from the other events of a calendar feed. */
 import { halfWidth } from '@perennial/domain/input/half-width';
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { TableError } from '@perennial/tabular/error';
 import { someOf } from '@perennial/tabular/grid';
@@ -46,7 +45,7 @@ const onlyYear = (events: readonly CalendarEvent[]): number => {
   const years = [...new Set(events.flatMap(({ year }) => year ?? []))].sort();
   if (years[0] !== undefined && years.length === 1) return years[0];
   const list = someOf(years) || '…';
-  throw new TableError('year', withZh(msg('holidays.severalYears', { years: list })));
+  throw new TableError('year', msg('holidays.severalYears', { years: list }));
 };
 
 export const icalendarRows = (text: string, timeZone: string, asked: number | undefined): HolidayRows => {
@@ -69,7 +68,7 @@ export const icalendarRows = (text: string, timeZone: string, asked: number | un
   const names = someOf([...new Set(skipped.map(({ summary }) => `"${summary.slice(0, 40)}"`))]);
   const note = {
     code: 'event',
-    ...withZh(msg('holidays.ignoredEvents', { names })),
+    ...msg('holidays.ignoredEvents', { names }),
   };
   return { rows: [...rows.values()], errors: [], ignored: skipped.length > 0 ? [note] : [], year };
 };

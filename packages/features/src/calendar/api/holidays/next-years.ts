@@ -1,6 +1,5 @@
 /** Applies the days of a holiday file to the years that a vendor has. */
 import type { HolidaySetName, HolidaySetYear, HolidaySource } from '@perennial/domain/calendar/rules';
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
@@ -38,7 +37,7 @@ const refuseLoss = (old: HolidaySetYear, next: Dates): void => {
   if (dropped * 2 <= all.length) return;
   const message = msg('holidays.dropsMost', { dropped, total: all.length, year: old.year });
 
-  throw invalid([{ path: '', code: 'dropsMost', ...withZh(message) }]);
+  throw invalid([{ path: '', code: 'dropsMost', ...message }]);
 };
 
 /**
@@ -61,7 +60,7 @@ export const nextYears = (
         {
           path: '',
           code: 'empty',
-          ...withZh(msg('holidays.noneLeft', { year })),
+          ...msg('holidays.noneLeft', { year }),
         },
       ]);
     if (old && bodyHash(merged(old, [])) === bodyHash(next)) return [];

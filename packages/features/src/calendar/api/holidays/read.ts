@@ -3,7 +3,6 @@ import { DomainError } from '@perennial/domain/errors';
 import type { LineOf } from '@perennial/domain/input/yaml/lines';
 import { parseFile } from '@perennial/domain/input/yaml/parse';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
-import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import type { DateOrder } from '@perennial/tabular/dates';
@@ -62,7 +61,7 @@ export const readHolidayFile = async (bytes: Uint8Array, options: ReadOptions): 
   if (errors.length > 0) throw invalid(withLines(errors, read.lineOf ?? lineInPath));
   if (year === undefined || days.length === 0) {
     const message = year === undefined ? msg('holidays.none') : msg('holidays.noneIn', { year });
-    throw invalid([{ path: '', code: 'empty', ...withZh(message) }]);
+    throw invalid([{ path: '', code: 'empty', ...message }]);
   }
   return { year, days, ignored: read.ignored };
 };

@@ -1,6 +1,8 @@
 /** What the readers of the three file formats return. */
+
 import type { FieldFault } from '@perennial/domain/errors';
-import type { BilingualMessage, Place } from '@perennial/tabular/error';
+import type { Message } from '@perennial/messages/message';
+import type { Place } from '@perennial/tabular/error';
 
 export type HolidayRow = {
   /** `/line/3`, or a JSON pointer. */
@@ -17,7 +19,7 @@ export type HolidayRows = {
   rows: HolidayRow[];
   errors: FieldFault[];
   /** What the file has that was not read. */
-  ignored: (BilingualMessage & { code: string })[];
+  ignored: (Message & { code: string })[];
   /** The year that the file says it is for. */
   year?: number | undefined;
 };

@@ -1,4 +1,3 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import { DomainError } from '@perennial/domain/errors';
 import { actionBody, previewBody } from '@perennial/domain/ticket/action';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -7,6 +6,7 @@ import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { requestKeyDays } from '@perennial/store/core/expiry';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
+import retry, { type Options } from 'p-retry';
 import type { Routes } from '../../../api-deps.ts';
 import { findTicket } from '../find.ts';
 import { ticketSchema } from '../responses.ts';
@@ -15,16 +15,19 @@ import { viewAfterCommand } from '../view-after-command.ts';
 import { planOf, planSchema } from './plan.ts';
 import { type Action, actionName, runAction } from './run.ts';
 
-const maxAttempts = 4;
 /** The workflow may be ahead of the store by one write. */
-const retryPauseMs = 100;
+const afterConflict: Options = {
+  retries: 3,
+  minTimeout: 100,
+  shouldRetry: ({ error }) => error instanceof DomainError && error.code === 'revision.conflict',
+};
 
 /** The workflow takes the action only in the state that was planned. After a change, the plans are compared again. */
 const runAsPlanned = async (deps: SendDeps, action: Action, planId: string): Promise<TicketRecord> => {
   const { store } = deps;
   const { caller, steps } = action;
   const { tenant, no } = action.ticket;
-  for (let attempt = 1; ; attempt += 1) {
+  return retry(async (attempt) => {
     const ticket = attempt === 1 ? action.ticket : (await findTicket(store, caller.scope, no)).record;
     const isRepeat = await store.appliedCommands.has(
       ticketWorkflowId(tenant, no),
@@ -33,13 +36,8 @@ const runAsPlanned = async (deps: SendDeps, action: Action, planId: string): Pro
     if (isRepeat) return runAction(deps, { caller, ticket, steps });
     const plan = await planOf(deps, { caller, ticket, steps });
     if (plan.id !== planId) throw new DomainError('ticket.planChanged', msg('ticket.planChanged'), { plan });
-    try {
-      return await runAction(deps, { caller: { ...caller, plannedSeq: ticket.seq }, ticket, steps });
-    } catch (e) {
-      if (!(e instanceof DomainError && e.code === 'revision.conflict') || attempt === maxAttempts) throw e;
-    }
-    await wait(attempt * retryPauseMs);
-  }
+    return runAction(deps, { caller: { ...caller, plannedSeq: ticket.seq }, ticket, steps });
+  }, afterConflict);
 };
 
 export const actionRoutes: Routes = (app, deps) => {

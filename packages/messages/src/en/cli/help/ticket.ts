@@ -72,7 +72,7 @@ export const ticket = {
   'ticket propose-fix --summary': 'summary of the fix',
   'ticket propose-fix --rollback-step': "name of the module's automated rollback step",
   'ticket propose-fix --rollback': 'instructions for a manual rollback',
-  'ticket approve': 'approve or reject a proposed fix (leads only)',
+  'ticket approve': 'approve or reject a proposed fix as a lead, or sign it if it has a policy',
   'ticket approve --verdict': 'decision',
   'ticket verify': 'record the results of manual checks',
   'ticket rollback': 'confirm that a fix was rolled back manually',

@@ -72,7 +72,7 @@ export const ticket = {
   'ticket propose-fix --summary': '修复方案概述',
   'ticket propose-fix --rollback-step': '模块的自动回退步骤名称',
   'ticket propose-fix --rollback': '手工回退的操作说明',
-  'ticket approve': '批准或驳回修复方案（限组长）',
+  'ticket approve': '由组长批准或驳回修复方案；设有审批策略时改为签名',
   'ticket approve --verdict': '审批结论',
   'ticket verify': '记录人工验证的结果',
   'ticket rollback': '确认已手工回退',

@@ -2,7 +2,6 @@
 export const screenPages: Record<string, string> = {
   '/': 'start/daily-work',
   '/inbox': 'start/daily-work',
-  '/work': 'start/daily-work',
   '/customers': 'start/daily-work',
   '/customer-import': 'start/moving-in',
   '/service-plans': 'contract/service-plans',

@@ -4,7 +4,19 @@ import type { StoreContext } from '../core/context.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
 import { registerKey } from '../register/references.ts';
-import { type ErasureRow, isByText, nextRound } from './row.ts';
+import { unshared } from './gather.ts';
+import { type ErasureRow, nextRound } from './row.ts';
+
+/** Releases up to 0.2.0 erased by text, and listed nothing for review. An unfinished erasure sweeps again, by identity. */
+export const markErasuresByText = async ({ rows, transact }: StoreContext): Promise<void> => {
+  const byText = { confirmed: { $exists: true }, ownAddresses: { $exists: false } };
+  for await (const row of rows.erasures.find(byText))
+    await transact(async (session) => {
+      const ownAddresses = await unshared(rows, session, row, row.identifiers ?? noIdentifiers);
+      const marked = { ...(row.phase !== 'done' && nextRound(row)), ownAddresses, byText: true as const };
+      await rows.erasures.updateOne({ _id: row._id, ...byText }, { $set: marked }, { session });
+    });
+};
 
 /** Before format 11 a pseudonym contained the person's id, which is often their name. Another sweep replaces it. */
 export const renewPseudonyms = async ({ rows, transact, now }: StoreContext): Promise<void> => {
@@ -23,7 +35,6 @@ export const renewPseudonyms = async ({ rows, transact, now }: StoreContext): Pr
         ...nextRound(old),
         ...(isReviewed && {
           isReviewed,
-          byText: isByText(old) || undefined,
           identifiers: noIdentifiers,
           ownAddresses: noIdentifiers,
         }),
