@@ -1,5 +1,6 @@
 /** Aliyun's request signature V3 (ACS3-HMAC-SHA256), for RPC calls: a POST with its parameters in the query and no body. */
-import { createHash, createHmac } from 'node:crypto';
+import { createHmac } from 'node:crypto';
+import { textHash } from '@perennial/domain/hash/text';
 
 export type AccessKey = { accessKeyId: string; accessKeySecret: string };
 export type RpcCall = {
@@ -9,8 +10,6 @@ export type RpcCall = {
   at: number;
   nonce: string;
 };
-
-const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 /** RFC 3986, which also encodes the five characters that `encodeURIComponent` leaves. */
 const encode = (text: string): string =>
@@ -33,7 +32,7 @@ export const signRpc = (
   // In alphabetical order, as they are signed.
   const headers = {
     'x-acs-action': action,
-    'x-acs-content-sha256': sha256(''),
+    'x-acs-content-sha256': textHash(''),
     'x-acs-date': new Date(at).toISOString().replace(/\.\d+Z$/, 'Z'),
     'x-acs-signature-nonce': nonce,
     'x-acs-version': version,
@@ -41,9 +40,9 @@ export const signRpc = (
   const signed = Object.entries({ host: url.host, ...headers });
   const names = signed.map(([name]) => name).join(';');
   const lines = signed.map(([name, value]) => `${name}:${value}\n`).join('');
-  const canonical = ['POST', url.pathname, query, lines, names, sha256('')].join('\n');
+  const canonical = ['POST', url.pathname, query, lines, names, textHash('')].join('\n');
   const signature = createHmac('sha256', accessKeySecret)
-    .update(`ACS3-HMAC-SHA256\n${sha256(canonical)}`)
+    .update(`ACS3-HMAC-SHA256\n${textHash(canonical)}`)
     .digest('hex');
   const authorization = `ACS3-HMAC-SHA256 Credential=${accessKeyId},SignedHeaders=${names},Signature=${signature}`;
   return { url, headers: { ...headers, authorization } };

@@ -19,7 +19,7 @@ export const addressesOf = (site: Site): SiteAddresses => {
   return { id, url, connection, readOnlyConnection, prometheus, prometheusAuth, secrets };
 };
 
-const keyOf = (name: SecretName): string => name.replace(/^\w+:/, '');
+const withoutScheme = (name: SecretName): string => name.replace(/^\w+:/, '');
 
 /** A site as this process reaches it. `mayFallBack`: `connection` may serve what `readOnlyConnection` may not read. */
 export const directSite = (
@@ -46,12 +46,12 @@ export const directSite = (
     primaryDatabase: readOnlyConnection && connection ? database(connection) : undefined,
     secret: async (name) => {
       // An agent's resolver knows only the secrets in its own file.
-      const listed = atAgent ? name : secrets?.[keyOf(name)];
+      const listed = atAgent ? name : secrets?.[withoutScheme(name)];
       if (listed === undefined)
-        throw new CodedError(msg('probe.secretNotListed', { name, key: keyOf(name) }));
+        throw new CodedError(msg('probe.secretNotListed', { name, key: withoutScheme(name) }));
       return resolveSecret(listed);
     },
-    prometheusSecret: (name) => resolveSecret(secrets?.[keyOf(name)] ?? name),
+    prometheusSecret: (name) => resolveSecret(secrets?.[withoutScheme(name)] ?? name),
   };
 };
 
@@ -59,7 +59,7 @@ export const directSite = (
 export const agentSecrets =
   (secrets: Readonly<Record<string, string>> = {}): ConnectorDeps['resolveSecret'] =>
   async (name) => {
-    const key = keyOf(name);
+    const key = withoutScheme(name);
     const value = secrets[key];
     if (value === undefined) throw new Error(`The agent's file has no secrets.${key}`);
     return value;

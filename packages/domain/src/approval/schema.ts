@@ -1,14 +1,14 @@
 /** What HTTP accepts about approvals. */
 import { z } from 'zod';
 import { rule } from '../input/rule.ts';
+import { text } from '../input/text.ts';
 import { reasonText } from '../reason/schema.ts';
 import { registerId } from '../register/schema.ts';
 import { roles } from '../scope/rules.ts';
 import { meanings, purposes, signingMethods, verdicts } from '../signature/rules.ts';
+import { isoInstant } from '../time/schema.ts';
 import { policyIds } from './rules.ts';
 
-const text = (max: number) => z.string().trim().min(1).max(max);
-const instant = z.iso.datetime({ offset: true }).transform((iso) => Date.parse(iso));
 const version = z.int().min(1).max(1_000_000_000);
 const hash = z.string().regex(/^[0-9a-f]{64}$/, rule('input.sha256'));
 const statement = z.strictObject({ 'zh-CN': text(2000), 'en': text(2000) });
@@ -32,7 +32,7 @@ export const requestBody = z.strictObject({
   }),
   policy: z.enum(policyIds),
   window: z
-    .strictObject({ from: instant, to: instant })
+    .strictObject({ from: isoInstant, to: isoInstant })
     .refine((w) => w.from < w.to, { path: ['to'], ...rule('approval.windowOrder') })
     .optional(),
 });
@@ -74,8 +74,8 @@ export const signBody = z
 export const delegateBody = z.strictObject({
   to: registerId,
   role: z.enum(roles),
-  since: instant.optional(),
-  until: instant,
+  since: isoInstant.optional(),
+  until: isoInstant,
   reason: reasonText,
 });
 

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { closed } from '../input/closed.ts';
 import { rule } from '../input/rule.ts';
+import { text } from '../input/text.ts';
 import { reasonText } from '../reason/schema.ts';
 import { registerId } from '../register/id.ts';
 import { range } from '../release/versions.ts';
@@ -14,7 +15,6 @@ import {
   visibilities,
 } from './rules.ts';
 
-const text = (max: number) => z.string().trim().min(1).max(max);
 const distinct = (item: z.ZodString, max: number) =>
   z
     .array(item)

@@ -2,12 +2,12 @@
 import { z } from 'zod';
 import { closed } from '../input/closed.ts';
 import { rule } from '../input/rule.ts';
+import { text } from '../input/text.ts';
 import { reasonText } from '../reason/schema.ts';
 import { registerId } from '../register/id.ts';
 import { checkKinds } from '../ticket/rules.ts';
 import { changeKinds, riskClasses, rollbackResults } from './rules.ts';
 
-const text = (max: number) => z.string().trim().min(1).max(max);
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/, rule('attachment.hashFormat'));
 
 const evidence = z

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { closed } from '../input/closed.ts';
 import { rule } from '../input/rule.ts';
-import { text } from '../record/schema.ts';
+import { text } from '../input/text.ts';
 import { withoutControls } from '../text/rules.ts';
 import { maxAttachments } from '../ticket/message/rules.ts';
 import { chatLimits } from './rules.ts';

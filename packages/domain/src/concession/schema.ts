@@ -6,7 +6,6 @@ import { z } from 'zod';
 export const concessionSubject = 'concession';
 
 export const concessionKinds = ['amendment', 'credit', 'recalculation'] as const;
-export type ConcessionKind = (typeof concessionKinds)[number];
 
 /** `stale`: its subject changed after the request, so a signature does not apply it. */
 export const concessionStates = ['pending', 'applied', 'declined', 'stale'] as const;

@@ -1,12 +1,11 @@
 import { z } from 'zod';
 import { rule } from '../input/rule.ts';
+import { text } from '../input/text.ts';
 import { reasonText } from '../reason/schema.ts';
 import { registerId } from '../register/id.ts';
 import { impacts, urgencies } from '../ticket/rules.ts';
 import { ticketNumber } from '../ticket/schema.ts';
 import { inboundChannels, inboundOutcomes } from './rules.ts';
-
-const line = (max: number) => z.string().trim().min(1).max(max);
 
 export const inboundQuery = z.strictObject({
   outcome: z.enum(inboundOutcomes).optional().describe('`triage` lists the triage inbox, oldest first'),
@@ -21,14 +20,14 @@ export const adoptBody = z
     customer: registerId.optional().describe('Opens a ticket for this customer'),
     ticket: ticketNumber.optional().describe('Adds the message to this ticket instead'),
     person: registerId.optional().describe('The customer’s user who sent it'),
-    name: line(100).optional().describe('Otherwise the sender’s name. Default: as the message gives it'),
+    name: text(100).optional().describe('Otherwise the sender’s name. Default: as the message gives it'),
     email: z
       .email()
       .max(254)
       .optional()
       .describe('Where answers go. Default: the address of a mail’s sender'),
-    title: line(200).optional(),
-    text: line(20_000).optional().describe('Replaces the text, such as with the notes of a call'),
+    title: text(200).optional(),
+    text: text(20_000).optional().describe('Replaces the text, such as with the notes of a call'),
     site: registerId.optional(),
     module: registerId.optional(),
     impact: z.enum(impacts).optional(),

@@ -5,6 +5,7 @@ import { absolutePath } from '../input/absolute-path.ts';
 import { closed } from '../input/closed.ts';
 import { millisecondsIn } from '../input/milliseconds.ts';
 import { rule } from '../input/rule.ts';
+import { text } from '../input/text.ts';
 import { stepUrl } from '../input/web-url.ts';
 import { expectedStatus, httpAuth, httpRequestFields } from './http-schema.ts';
 import {
@@ -15,7 +16,6 @@ import {
   type ScheduledResult,
 } from './rules.ts';
 
-const text = (max: number) => z.string().trim().min(1).max(max);
 const timeout = (max: number) => millisecondsIn(100, max).default(10_000);
 const endpoint = {
   host: text(253).regex(/^[A-Za-z0-9.:-]+$/, rule('site.host')),

@@ -3,11 +3,10 @@ import { z } from 'zod';
 import { dayOf } from '../calendar/dates.ts';
 import { closed } from '../input/closed.ts';
 import { rule } from '../input/rule.ts';
+import { text } from '../input/text.ts';
 import { reasonText } from '../reason/schema.ts';
 import { registerId } from '../register/id.ts';
 import { type Field, isStandard, type RecordType, type StandardType, statesOf } from './define.ts';
-
-export const text = (max: number): z.ZodString => z.string().trim().min(1).max(max);
 
 export const date = z.string().refine((value) => dayOf(value) !== undefined, rule('input.date'));
 

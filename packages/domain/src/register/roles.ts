@@ -21,13 +21,13 @@ const names: Record<Role | 'manager', string> = {
 
 export const standardRoles = Object.keys(names);
 
-const keyOf = (name: string): string => plainName(halfWidth(name));
+const normalizedName = (name: string): string => plainName(halfWidth(name));
 
 const codes = new Map(
   Object.entries(names).flatMap(([code, others]) =>
-    [code, ...others.split(' ')].map((name) => [keyOf(name), code]),
+    [code, ...others.split(' ')].map((name) => [normalizedName(name), code]),
   ),
 );
 
 /** `组长` and `Lead` are `lead`. A role of the vendor's own is returned as it is. */
-export const roleCode = (name: string): string => codes.get(keyOf(name)) ?? name;
+export const roleCode = (name: string): string => codes.get(normalizedName(name)) ?? name;

@@ -10,6 +10,7 @@ import { isPublicMailDomain } from '../inbound/mail-domain.ts';
 import { closed } from '../input/closed.ts';
 import { millisecondsIn } from '../input/milliseconds.ts';
 import { rule } from '../input/rule.ts';
+import { text } from '../input/text.ts';
 import { stepUrl, webUrl } from '../input/web-url.ts';
 import { preferredChannels } from '../notice/rules.ts';
 import { expectedStatus, httpRequestFields } from '../probe/http-schema.ts';
@@ -22,7 +23,6 @@ import { versionPlanRow } from './version-plan.ts';
 export { registerId } from './id.ts';
 export { siteRow } from './site.ts';
 
-const text = (max: number) => z.string().trim().min(1).max(max);
 const instant = z.iso.datetime({ offset: true });
 const wallTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, rule('input.clockTime'));
 

@@ -7,6 +7,7 @@ import { maintenance } from '../freeze/schema.ts';
 import { closed } from '../input/closed.ts';
 import { rule } from '../input/rule.ts';
 import { secretName } from '../input/secret-name.ts';
+import { text } from '../input/text.ts';
 import { webUrl } from '../input/web-url.ts';
 import { httpAuth } from '../probe/http-schema.ts';
 import { range, version } from '../release/versions.ts';
@@ -14,8 +15,6 @@ import { cover, exclusions } from '../site-data/schema.ts';
 import { targetRef } from '../upgrade/target/schema.ts';
 import { contactList } from './contact.ts';
 import { productId, registerId } from './id.ts';
-
-const text = (max: number) => z.string().trim().min(1).max(max);
 
 /** Each name once. */
 const listOf = <T extends z.ZodType>(item: T, key: string) =>

@@ -5,12 +5,12 @@ import { affects } from '../distribution/schema.ts';
 import { closed } from '../input/closed.ts';
 import { halfWidth } from '../input/half-width.ts';
 import { rule } from '../input/rule.ts';
+import { text } from '../input/text.ts';
 import { productId, registerId } from '../register/id.ts';
 import { mayChange } from '../site-data/schema.ts';
 import { releaseKinds } from './rules.ts';
 import { range, version } from './versions.ts';
 
-const text = (max: number) => z.string().trim().min(1).max(max);
 /** A plain text, or one language alone, serves both languages. */
 export const both = (max: number) =>
   z.preprocess(

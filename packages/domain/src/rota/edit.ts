@@ -3,14 +3,13 @@
 import { dayMs } from '../calendar/dates.ts';
 import { onCall } from '../register/on-call.ts';
 import type { Rota } from '../register/schema.ts';
+import { iso } from '../time/iso.ts';
 import { shiftsOf } from './shifts.ts';
 
 /** As far back as the calendar feed goes. */
 const keptDays = 30;
 const minPreviewDays = 42;
 const maxPreviewDays = 366;
-
-const iso = (at: number): string => new Date(at).toISOString();
 
 const rotationOf = ({ people, startsOn, handover, timeZone, everyDays }: Rota): string =>
   JSON.stringify([people, startsOn, handover, timeZone, everyDays]);

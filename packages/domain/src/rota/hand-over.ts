@@ -1,9 +1,8 @@
 import { dayMs } from '../calendar/dates.ts';
 import type { Rota } from '../register/schema.ts';
+import { iso } from '../time/iso.ts';
 import { editedRota } from './edit.ts';
 import { type Shift, shiftsOf } from './shifts.ts';
-
-const iso = (at: number): string => new Date(at).toISOString();
 
 /** The person's running and coming shifts, within a year. */
 export const shiftsAhead = (rota: Rota, person: string, now: number): Shift[] =>

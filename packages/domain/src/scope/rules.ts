@@ -69,6 +69,8 @@ export type Scope = {
   requestId: string;
 };
 
+export const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
+
 export const systemActor: Actor = { id: 'perennial', kind: 'system', role: 'system' };
 
 /** Documents and courses belong to the vendor. Their audiences decide what a customer sees of them. */

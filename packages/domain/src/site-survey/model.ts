@@ -47,24 +47,24 @@ export type FixedCoverage = { planHash: string; list: SiteList; coverage: Covera
 
 export const objectId = ({ detail, name }: FoundItem): string => `${detail} ${name}`;
 
-const keyOf = (item: FoundItem): string =>
+const itemId = (item: FoundItem): string =>
   JSON.stringify([item.kind, item.database, item.kind === 'objects' ? objectId(item) : item.name]);
 
 /** Dates the items that are new. A kind that could not be read keeps its earlier items, so an outage shrinks no backup. */
 export const continued = (earlier: SiteSurvey | undefined, now: SiteSurvey): SiteSurvey => {
   if (!earlier) return now;
-  const known = new Map(earlier.items.map((item) => [keyOf(item), item]));
-  const found = new Set(now.items.map(keyOf));
+  const known = new Map(earlier.items.map((item) => [itemId(item), item]));
+  const found = new Set(now.items.map(itemId));
   const hasFailed = ({ unknown }: SiteSurvey, { kind }: FoundItem): boolean =>
     unknown.some((one) => one.kind === kind && one.error !== undefined);
   // A release brings hundreds of objects, which would hide the other new items.
   const isOfRelease = ({ kind }: FoundItem): boolean => kind === 'objects' && earlier.release !== now.release;
   const sinceOf = (item: FoundItem): number | undefined =>
-    known.has(keyOf(item)) || hasFailed(earlier, item) || isOfRelease(item)
-      ? known.get(keyOf(item))?.since
+    known.has(itemId(item)) || hasFailed(earlier, item) || isOfRelease(item)
+      ? known.get(itemId(item))?.since
       : now.at;
   const kept = earlier.items.filter(
-    (item) => item.kind !== 'sessions' && hasFailed(now, item) && !found.has(keyOf(item)),
+    (item) => item.kind !== 'sessions' && hasFailed(now, item) && !found.has(itemId(item)),
   );
   return {
     ...now,

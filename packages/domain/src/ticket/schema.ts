@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { rule } from '../input/rule.ts';
+import { text } from '../input/text.ts';
 import { registerId } from '../register/schema.ts';
 import { fieldValues, requestTypeNumber } from '../request-type/schema.ts';
 import { isoInstant } from '../time/schema.ts';
@@ -27,14 +28,9 @@ import {
   urgencies,
 } from './rules.ts';
 
-const line = (max: number) => z.string().trim().min(1).max(max);
-const text = (max: number) => z.string().trim().min(1).max(max);
 /** Non-empty free text. */
 export const statement = text(8000);
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/, rule('attachment.hashFormat'));
-const instant = z.iso
-  .datetime({ offset: true, ...rule('input.timestamp') })
-  .transform((iso) => Date.parse(iso));
 
 export const maxTags = listLimits.tags;
 export const tag = z
@@ -48,22 +44,22 @@ export const assigneeFilter = registerId
   .describe('A person’s id, or `-` for open tickets without an assignee');
 
 const requester = z.strictObject({
-  name: line(100),
+  name: text(100),
   email: z.email().max(254).optional(),
-  phone: line(40).optional(),
+  phone: text(40).optional(),
 });
 
 export const openTicket = z
   .strictObject({
     type: z.enum(ticketTypes).optional().describe('Default: request if requestKind is given, else incident'),
-    title: line(200),
+    title: text(200),
     description: text(20_000),
     module: registerId,
     site: registerId,
     impact: z.enum(impacts),
     urgency: z.enum(urgencies),
     level: z.enum(levels).optional(),
-    levelReason: line(500).optional(),
+    levelReason: text(500).optional(),
     channel: z.enum(ticketChannels).default('api'),
     requester,
     reportedAt: isoInstant
@@ -71,17 +67,17 @@ export const openTicket = z
       .describe(
         `Staff only: when the customer reported it, at most ${maxReportAgeDays} days ago. The clocks start then`,
       ),
-    dataScope: line(maxDataScope).optional(),
+    dataScope: text(maxDataScope).optional(),
     unknown: z
       .array(z.enum(['site', 'module', 'impact']))
       .max(3)
       .optional()
       .describe('The fields that hold only a default. They are shown as questions'),
     requestKind: z.enum(requestKinds).optional(),
-    estimate: z.strictObject({ hours: z.int().min(1).max(10_000), note: line(500).optional() }).optional(),
+    estimate: z.strictObject({ hours: z.int().min(1).max(10_000), note: text(500).optional() }).optional(),
     attachments: z.array(sha256).max(maxAttachments).default([]),
     attachmentNames: z
-      .record(sha256, line(200))
+      .record(sha256, text(200))
       .optional()
       .describe('The name to show for each hash. Default: the name of its first upload'),
     requestType: requestTypeNumber.optional().describe('Sets `type` and `requestKind`, and defines `fields`'),
@@ -108,7 +104,7 @@ export type OpenTicket = z.infer<typeof openTicket>;
 export const refileBody = z.strictObject({
   site: registerId.describe('A site of the right customer'),
   module: registerId.optional(),
-  title: line(200).optional(),
+  title: text(200).optional(),
   requester: requester.optional(),
   reportedAt: isoInstant.optional().describe('Default: the ticket’s time of report'),
   messages: z
@@ -126,7 +122,7 @@ const rollback = z.union([z.strictObject({ step: registerId }), z.strictObject({
 
 export const ticketNumber = z.string().regex(/^T-\d{1,15}$/, rule('ticket.numberFormat'));
 
-const attachmentRef = z.union([sha256, z.strictObject({ sha256, name: line(200) })]);
+const attachmentRef = z.union([sha256, z.strictObject({ sha256, name: text(200) })]);
 export type AttachmentRef = z.infer<typeof attachmentRef>;
 
 /** A message needs a text, a file or both. */
@@ -177,7 +173,7 @@ export type PostedBody<N extends PostedCommand> = N extends
   : CommandBodies[N];
 
 const feedback = z.strictObject({
-  note: line(2000).optional(),
+  note: text(2000).optional(),
   rating: z
     .int()
     .min(1)
@@ -192,9 +188,9 @@ export const commandBodies = {
     .strictObject({
       class: z.enum(faultClasses).optional(),
       requestKind: z.enum(requestKinds).optional(),
-      estimate: z.strictObject({ hours: z.int().min(1).max(10_000), note: line(500).optional() }).optional(),
+      estimate: z.strictObject({ hours: z.int().min(1).max(10_000), note: text(500).optional() }).optional(),
       level: z.enum(levels).optional(),
-      levelReason: line(500).optional(),
+      levelReason: text(500).optional(),
       group: registerId.optional(),
       site: registerId.optional().describe('Moves the ticket to another site of its customer'),
       module: registerId
@@ -225,9 +221,9 @@ export const commandBodies = {
       }),
       rollback: statement.optional(),
       replacement: statement.optional(),
-      none: line(1000).optional(),
+      none: text(1000).optional(),
       nextSteps: z
-        .array(z.strictObject({ what: line(1000), owner: line(120), by: instant }))
+        .array(z.strictObject({ what: text(1000), owner: text(120), by: isoInstant }))
         .min(1, rule('ticket.stepsRequired'))
         .max(20),
       seenSeq,
@@ -241,14 +237,14 @@ export const commandBodies = {
       ...rule('ticket.interimConflict'),
     }),
   'answer': message(8000, { mentions, seenSeq }),
-  'retype': z.strictObject({ type: z.enum(selectableTypes), reason: line(500) }),
+  'retype': z.strictObject({ type: z.enum(selectableTypes), reason: text(500) }),
   'set-fields': z.strictObject({
     requestType: requestTypeNumber.optional().describe('Default: the ticket’s. It does not change `type`'),
     fields: fieldValues.default({}),
   }),
   'correct': z
     .strictObject({
-      title: line(200),
+      title: text(200),
       description: text(20_000),
       requester,
       channel: z.enum(ticketChannels),
@@ -257,12 +253,12 @@ export const commandBodies = {
       impact: z.enum(impacts),
       urgency: z.enum(urgencies),
       dataScope: z.string().trim().max(maxDataScope).describe('Empty: no data is affected'),
-      reason: line(500),
+      reason: text(500),
     })
     .partial()
     .refine(({ reason: _, ...fields }) => Object.keys(fields).length > 0, rule('ticket.nothingToCorrect')),
   'start': z.strictObject({}),
-  'workaround': z.strictObject({ what: statement, confirmedBy: line(120) }),
+  'workaround': z.strictObject({ what: statement, confirmedBy: text(120) }),
   'updates': message(8000, {
     visibility: z.enum(['public', 'internal']).default('public'),
     mentions,
@@ -271,44 +267,44 @@ export const commandBodies = {
   'messages': message(20_000, {}),
   'record-customer-message': message(20_000, {
     channel: z.enum(messageChannels).default('phone'),
-    from: line(100).optional().describe('Who at the customer said it'),
+    from: text(100).optional().describe('Who at the customer said it'),
   }),
   'mark-read': z.strictObject({}),
-  'hold': z.strictObject({ on: z.enum(holdTargets), reason: line(1000) }),
-  'resume': z.strictObject({ note: line(1000).optional() }),
-  'priority': z.strictObject({ level: z.enum(levels), reason: line(500) }),
+  'hold': z.strictObject({ on: z.enum(holdTargets), reason: text(1000) }),
+  'resume': z.strictObject({ note: text(1000).optional() }),
+  'priority': z.strictObject({ level: z.enum(levels), reason: text(500) }),
   'propose-fix': z.strictObject({
     summary: statement,
     changeRecord: changeRecord.optional(),
     rollback: rollback.optional(),
   }),
-  'approve': z.strictObject({ verdict: z.enum(['approve', 'reject']), reason: line(1000) }),
+  'approve': z.strictObject({ verdict: z.enum(['approve', 'reject']), reason: text(1000) }),
   'verify': z.strictObject({
     checks: z
       .array(
         z.strictObject({
           kind: z.enum(checkKinds),
           result: z.enum(['pass', 'fail']),
-          note: line(2000).optional(),
-          evidence: line(2000).optional(),
+          note: text(2000).optional(),
+          evidence: text(2000).optional(),
         }),
       )
       .min(1)
       .max(20),
   }),
-  'rollback': z.strictObject({ note: line(2000) }),
+  'rollback': z.strictObject({ note: text(2000) }),
   'accept': feedback,
   'rate': feedback.refine(({ note, rating }) => (note ?? rating) !== undefined, {
     path: ['rating'],
     ...rule('ticket.ratingRequired'),
   }),
-  'close': z.strictObject({ changeRecord: changeRecord.optional(), note: line(2000).optional() }),
-  'reopen': z.strictObject({ reason: line(1000) }),
-  'cancel': z.strictObject({ reason: line(1000) }),
-  'attach-clock': z.strictObject({ clock: line(63), since: instant.optional(), reason: line(1000) }),
-  'stop-clock': z.strictObject({ clock: line(63), note: line(2000).optional() }),
+  'close': z.strictObject({ changeRecord: changeRecord.optional(), note: text(2000).optional() }),
+  'reopen': z.strictObject({ reason: text(1000) }),
+  'cancel': z.strictObject({ reason: text(1000) }),
+  'attach-clock': z.strictObject({ clock: text(63), since: isoInstant.optional(), reason: text(1000) }),
+  'stop-clock': z.strictObject({ clock: text(63), note: text(2000).optional() }),
   'log-work': z
-    .strictObject({ from: instant, to: instant, note: line(1000).optional() })
+    .strictObject({ from: isoInstant, to: isoInstant, note: text(1000).optional() })
     .refine((w) => w.to > w.from, { path: ['to'], ...rule('input.afterFrom', { from: 'from' }) })
     .refine((w) => w.to - w.from <= 86_400_000, {
       path: ['to'],
@@ -320,7 +316,7 @@ export const commandBodies = {
   'link': z.strictObject({ ticket: ticketNumber }),
   'unlink': z.strictObject({ ticket: ticketNumber }),
   'major-incident': z.strictObject({
-    incident: line(40)
+    incident: text(40)
       .optional()
       .describe('Such as MI-1001. Without it, the ticket leaves its major incident'),
   }),

@@ -1,6 +1,6 @@
 import { invalidField, notFound } from '@perennial/domain/errors';
 import { closed } from '@perennial/domain/input/closed';
-import { text } from '@perennial/domain/record/schema';
+import { text } from '@perennial/domain/input/text';
 import { registerId } from '@perennial/domain/register/id';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { parseFileAs, readFileBody } from '@perennial/feature-kit/http/read-file';

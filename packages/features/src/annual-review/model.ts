@@ -1,7 +1,7 @@
 import { msOf } from '@perennial/domain/contract/duration/parse';
 import { target } from '@perennial/domain/contract/duration/schema';
 import { closed } from '@perennial/domain/input/closed';
-import { text } from '@perennial/domain/record/schema';
+import { text } from '@perennial/domain/input/text';
 import { registerId } from '@perennial/domain/register/id';
 import { levels } from '@perennial/domain/ticket/rules';
 import { z } from 'zod';

@@ -4,6 +4,7 @@ import { type AuditGrant, grantFaults, isInForce } from '@perennial/domain/acces
 import { auditGrantBody } from '@perennial/domain/access/schema';
 import { type DomainError, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { iso } from '@perennial/domain/time/iso';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { needReason } from '@perennial/service-kit/reason';
@@ -14,7 +15,6 @@ import type { Store } from '../store.ts';
 import { auditGrantSchema } from './api/responses.ts';
 
 const tag = 'Auditor access';
-const iso = (at: number): string => new Date(at).toISOString();
 
 const view = (grant: AuditGrant, now: number) => {
   const { tenant: _, from, to, createdAt, expiresAt, revokedAt, ...shown } = grant;

@@ -1,5 +1,5 @@
 import { rule } from '@perennial/domain/input/rule';
-import { text } from '@perennial/domain/record/schema';
+import { text } from '@perennial/domain/input/text';
 import { registerId } from '@perennial/domain/register/id';
 import { fieldKinds, requestTypeLimits } from '@perennial/domain/request-type/rules';
 import { fieldKey, fieldText, requestTypeNumber } from '@perennial/domain/request-type/schema';

@@ -4,7 +4,7 @@ import { duration } from '@perennial/domain/contract/duration/schema';
 import { closed } from '@perennial/domain/input/closed';
 import { notWindowsPath } from '@perennial/domain/input/not-windows';
 import { rule } from '@perennial/domain/input/rule';
-import { text } from '@perennial/domain/record/schema';
+import { text } from '@perennial/domain/input/text';
 import { registerId } from '@perennial/domain/register/id';
 import { databaseEngines } from '@perennial/domain/site-data/rules';
 import { isoInstant } from '@perennial/domain/time/schema';

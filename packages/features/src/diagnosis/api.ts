@@ -4,7 +4,7 @@ import { severityNames } from '@perennial/domain/chat/rules';
 import { type Diagnosis, diagnosisLimits, type RunResult, symptoms } from '@perennial/domain/diagnosis/rules';
 import { DomainError, notFound } from '@perennial/domain/errors';
 import { closed } from '@perennial/domain/input/closed';
-import { text } from '@perennial/domain/record/schema';
+import { text } from '@perennial/domain/input/text';
 import { registerId } from '@perennial/domain/register/id';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';

@@ -4,8 +4,9 @@ import { articleLanguages, maxBodyLength } from '@perennial/domain/article/rules
 import { audience, causes } from '@perennial/domain/distribution/schema';
 import { closed } from '@perennial/domain/input/closed';
 import { rule } from '@perennial/domain/input/rule';
+import { text } from '@perennial/domain/input/text';
 import { reasonText } from '@perennial/domain/reason/schema';
-import { date, text } from '@perennial/domain/record/schema';
+import { date } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { z } from 'zod';
 import { documentTypes, signerRoles } from './rules.ts';

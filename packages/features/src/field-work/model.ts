@@ -2,8 +2,8 @@
 
 import { closed } from '@perennial/domain/input/closed';
 import { rule } from '@perennial/domain/input/rule';
+import { text } from '@perennial/domain/input/text';
 import { reasonText } from '@perennial/domain/reason/schema';
-import { text } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { z } from 'zod';
 import { consentChannels, itemResults, maxChecklistItems, signatureArea } from './rules.ts';

@@ -1,8 +1,9 @@
 import { serviceRequestNo } from '@perennial/domain/entitlement/schema';
 import { closed } from '@perennial/domain/input/closed';
 import { rule } from '@perennial/domain/input/rule';
+import { text } from '@perennial/domain/input/text';
 import { probeSchema } from '@perennial/domain/probe/schema';
-import { date, text } from '@perennial/domain/record/schema';
+import { date } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { z } from 'zod';
 import { resourceKinds } from '../capacity/rules.ts';

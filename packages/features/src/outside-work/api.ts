@@ -1,6 +1,7 @@
 import { invalidField } from '@perennial/domain/errors';
 import { closed } from '@perennial/domain/input/closed';
-import { date, text } from '@perennial/domain/record/schema';
+import { text } from '@perennial/domain/input/text';
+import { date } from '@perennial/domain/record/schema';
 import { dateAt, includes } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import { list, model } from '@perennial/service-kit/response';

@@ -2,8 +2,9 @@
 
 import { closed } from '@perennial/domain/input/closed';
 import { rule } from '@perennial/domain/input/rule';
+import { text } from '@perennial/domain/input/text';
 import { reasonText } from '@perennial/domain/reason/schema';
-import { date, text } from '@perennial/domain/record/schema';
+import { date } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { isoInstant } from '@perennial/domain/time/schema';
 import { z } from 'zod';

@@ -85,8 +85,7 @@ const traceSheet = (trace: RegulationDetail): string => {
         state: state(read),
       })),
     ),
-    // An older server sends neither list.
-    ...(trace.requirements ?? []).map(({ key, title, sites }) =>
+    ...trace.requirements.map(({ key, title, sites }) =>
       lines(
         oneLine(`${key} ${bilingual(title)}`),
         table(
@@ -99,7 +98,7 @@ const traceSheet = (trace: RegulationDetail): string => {
         ),
       ),
     ),
-    ...(trace.affected ?? []).map(({ id, title, revision, state: progress, people }) =>
+    ...trace.affected.map(({ id, title, revision, state: progress, people }) =>
       lines(
         labelled(
           joined(

@@ -1,6 +1,7 @@
 import { closed } from '@perennial/domain/input/closed';
+import { text } from '@perennial/domain/input/text';
 import { maxReason } from '@perennial/domain/reason/schema';
-import { date, text } from '@perennial/domain/record/schema';
+import { date } from '@perennial/domain/record/schema';
 import { z } from 'zod';
 
 export const renewalBody = closed({

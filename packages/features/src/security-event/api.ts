@@ -1,6 +1,7 @@
 import { notFound } from '@perennial/domain/errors';
 import type { SecurityEvent } from '@perennial/domain/security-event/rules';
 import { securityQuery, securityReview } from '@perennial/domain/security-event/schema';
+import { iso } from '@perennial/domain/time/iso';
 import { msg } from '@perennial/messages/message';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -8,7 +9,6 @@ import type { Routes } from '../api-deps.ts';
 import { securityEventSchema } from './api/responses.ts';
 
 const tag = 'Security events';
-const iso = (at: number): string => new Date(at).toISOString();
 
 const view = ({ tenant: _, at, lastAt, review, ...event }: SecurityEvent) => ({
   ...event,

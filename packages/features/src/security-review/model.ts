@@ -1,6 +1,6 @@
 import { closed } from '@perennial/domain/input/closed';
 import { rule } from '@perennial/domain/input/rule';
-import { text } from '@perennial/domain/record/schema';
+import { text } from '@perennial/domain/input/text';
 import { registerId } from '@perennial/domain/register/id';
 import { levels } from '@perennial/domain/ticket/rules';
 import { isoInstant } from '@perennial/domain/time/schema';

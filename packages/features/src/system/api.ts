@@ -1,5 +1,6 @@
 /** How the parts stand that work where nobody looks: whoever runs Perennial sees here what holds it up. */
 
+import { iso } from '@perennial/domain/time/iso';
 import { route } from '@perennial/service-kit/route';
 import type { QueueWorkers } from '@perennial/temporal/workers';
 import type { Routes } from '../api-deps.ts';
@@ -7,8 +8,6 @@ import { systemStatusSchema } from './api/responses.ts';
 
 /** Counting ends here: whoever has this many need not know how many more. */
 const countedAtMost = 200;
-
-const iso = (at: number): string => new Date(at).toISOString();
 
 const viewOf = ({ lastSeenAt, ...queue }: QueueWorkers) => ({
   ...queue,

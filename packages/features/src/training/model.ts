@@ -3,9 +3,10 @@
 import { audience, causes, distinct, documentNo } from '@perennial/domain/distribution/schema';
 import { serviceRequestNo } from '@perennial/domain/entitlement/schema';
 import { closed } from '@perennial/domain/input/closed';
+import { text } from '@perennial/domain/input/text';
 import { effectMethods, effectResults, trainingMethods } from '@perennial/domain/people/training/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
-import { date, text } from '@perennial/domain/record/schema';
+import { date } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { z } from 'zod';
 import { priceBody } from '../statement/model.ts';

@@ -17,9 +17,6 @@ export type SiteAgent = {
   rev: number;
 };
 
-/** Of the vendor, one pair for each agent. */
-export type AgentKeys = { ours: string; theirs: string };
-
 export type TaskNews = {
   answer?: AgentAnswer;
   /** Since the agent took the task or said that it works on it; without either, since the task was given. */

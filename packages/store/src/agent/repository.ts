@@ -5,11 +5,12 @@ import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import { masterKeyNeeded } from '../secret/key-ring.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import type { SiteAgent } from './port.ts';
-import { agentKey, agentOf } from './row.ts';
+import { agentOf } from './row.ts';
 
 const binding = ({ tenant, id }: Pick<SiteAgent, 'tenant' | 'id'>) =>
   ({ purpose: 'agent-key', tenant, id }) as const;
@@ -31,7 +32,7 @@ export const agentRepository = ({ rows, transact, now }: StoreContext, wrapper: 
     ): Promise<{ agent: SiteAgent; privateKey: string; vendorKey: string }> =>
       transact(async (session) => {
         const { tenant } = scope;
-        const _id = agentKey(tenant, id);
+        const _id = tenantKey(tenant, id);
         const old = await rows.agents.findOne({ _id }, { session });
         if (old && old.agent.revokedAt === undefined)
           throw new DomainError(
@@ -49,7 +50,7 @@ export const agentRepository = ({ rows, transact, now }: StoreContext, wrapper: 
     /** Undefined where there is none. */
     revoke: (scope: Scope, id: string, reason: string): Promise<SiteAgent | undefined> =>
       transact(async (session) => {
-        const _id = agentKey(scope.tenant, id);
+        const _id = tenantKey(scope.tenant, id);
         const row = await rows.agents.findOne({ _id }, { session });
         if (!row || (scope.customer !== undefined && row.agent.customer !== scope.customer)) return undefined;
         if (row.agent.revokedAt !== undefined) return agentOf(row);
@@ -68,7 +69,7 @@ export const agentRepository = ({ rows, transact, now }: StoreContext, wrapper: 
       tenant: string,
       id: string,
     ): Promise<{ agent: SiteAgent; sign: (text: string) => string } | undefined> {
-      const row = await rows.agents.findOne({ _id: agentKey(tenant, id) });
+      const row = await rows.agents.findOne({ _id: tenantKey(tenant, id) });
       if (!row) return undefined;
       const sign = (text: string): string =>
         signText(
@@ -78,7 +79,7 @@ export const agentRepository = ({ rows, transact, now }: StoreContext, wrapper: 
       return { agent: agentOf(row), sign };
     },
     async seen({ tenant, id }: SiteAgent, at: number, platform: string = ''): Promise<void> {
-      await rows.agents.updateOne({ _id: agentKey(tenant, id) }, { $set: { seenAt: at, platform } });
+      await rows.agents.updateOne({ _id: tenantKey(tenant, id) }, { $set: { seenAt: at, platform } });
     },
   };
 };

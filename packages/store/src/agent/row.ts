@@ -31,8 +31,6 @@ export type AgentTaskRow = {
   forgetAt: Date;
 };
 
-export const agentKey = (tenant: string, id: string): string => `${tenant}/${id}`;
-
 export const agentOf = ({ agent, seenAt, platform }: AgentRow): SiteAgent => ({
   ...agent,
   ...(seenAt === undefined ? {} : { seenAt }),

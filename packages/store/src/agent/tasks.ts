@@ -2,8 +2,8 @@ import { notFound } from '@perennial/domain/errors';
 import type { AgentAnswer, AgentTask } from '@perennial/domain/upgrade/agent/task';
 import { msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { SiteAgent, TaskNews } from './port.ts';
-import { agentKey } from './row.ts';
 
 const aliveMs = 60_000;
 /** By the store's own clock, which forgets them. */
@@ -17,7 +17,7 @@ export const agentTaskRepository = ({ rows: { agents, agentTasks }, transact, no
     { agent, site, worker }: { agent: string; site: string; worker?: string },
     { id: _id, work, scratch }: AgentTask,
   ): Promise<void> {
-    const known = (await agents.findOne({ _id: agentKey(tenant, agent) }))?.agent;
+    const known = (await agents.findOne({ _id: tenantKey(tenant, agent) }))?.agent;
     if (known?.site !== site || known.revokedAt !== undefined)
       throw notFound(msg('agent.notActive', { site, agent }));
     const at = now();

@@ -3,7 +3,7 @@ import type { AlertEpisode } from './port.ts';
 
 const retentionMs = 400 * 86_400_000;
 
-const keyOf = (tenant: string, { site, fingerprint, startedAt }: AlertEpisode): string =>
+const episodeId = (tenant: string, { site, fingerprint, startedAt }: AlertEpisode): string =>
   `${tenant}/${site}/${fingerprint}/${startedAt}`;
 
 const firing = { endedAt: { $exists: false } };
@@ -41,13 +41,13 @@ export const alertRepository = ({ rows }: Pick<StoreContext, 'rows'>) => ({
     if (!latest) return;
     const { site, startedAt } = latest;
     const fingerprint = { $in: episodes.map((one) => one.fingerprint) };
-    const _id = { $nin: episodes.map((one) => keyOf(tenant, one)) };
+    const _id = { $nin: episodes.map((one) => episodeId(tenant, one)) };
     const earlier = { tenant, site, fingerprint, _id, startedAt: { $lt: startedAt }, ...firing };
     await rows.alerts.updateMany(earlier, { $set: { endedAt: startedAt } });
     const expiresAt = new Date(Date.now() + retentionMs);
     const writes = episodes.map((episode) => ({
       updateOne: {
-        filter: { _id: keyOf(tenant, episode) },
+        filter: { _id: episodeId(tenant, episode) },
         update: { $setOnInsert: { ...episode, tenant, expiresAt } },
         upsert: true,
       },
@@ -57,7 +57,7 @@ export const alertRepository = ({ rows }: Pick<StoreContext, 'rows'>) => ({
   async end(tenant: string, episodes: readonly AlertEpisode[]): Promise<void> {
     const writes = episodes.map((episode) => ({
       updateOne: {
-        filter: { _id: keyOf(tenant, episode) },
+        filter: { _id: episodeId(tenant, episode) },
         update: { $set: { endedAt: episode.endedAt ?? episode.startedAt } },
       },
     }));

@@ -5,13 +5,14 @@ import { headId, readHeads } from '../audit/heads.ts';
 import { followApproval } from '../change/follow-approval.ts';
 import { settleConcession } from '../concession/settle.ts';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { recordCommands } from '../flow/applied-commands.ts';
 import { requireContiguous, requireSameRecord, requireStored, withLaterRevision } from '../flow/conflicts.ts';
 import { wakeSubject } from '../job/write.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
 import type { ApprovalFlush } from './port.ts';
-import { approvalKey, entriesOf, rowOf, streamOf } from './row.ts';
+import { entriesOf, rowOf, streamOf } from './row.ts';
 
 /** What a security administrator has to look at as well. */
 const watched: Partial<Record<ApprovalEventKind, SecurityKind>> = {
@@ -26,7 +27,7 @@ export const flushApproval =
   ({ workflowId, runId, record: given, events, deliveries, contiguous }: ApprovalFlush): Promise<void> =>
     store.transact(async (session) => {
       const { rows } = store;
-      const old = await rows.approvals.findOne({ _id: approvalKey(given.tenant, given.no) }, { session });
+      const old = await rows.approvals.findOne({ _id: tenantKey(given.tenant, given.no) }, { session });
       const record = withLaterRevision(given, old?.record);
       const row = rowOf(record);
       const stream = { tenant: record.tenant, stream: streamOf(record) };

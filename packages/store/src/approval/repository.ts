@@ -7,11 +7,11 @@ import { textCursor } from '../core/cursor.ts';
 import type { Page } from '../core/page.ts';
 import { inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { notOfMisfiled } from '../ticket/readers.ts';
 import { completeDraft } from './complete.ts';
 import { flushApproval } from './flush.ts';
 import { requestApproval } from './request.ts';
-import { approvalKey } from './row.ts';
 import { signerCheck } from './signers.ts';
 
 export const approvalRepository = (store: StoreContext) => ({
@@ -24,7 +24,7 @@ export const approvalRepository = (store: StoreContext) => ({
   async get(scope: Scope, no: string): Promise<ApprovalRecord | undefined> {
     const { tenant, customer } = scope;
     const row = await store.rows.approvals.findOne({
-      _id: approvalKey(tenant, no),
+      _id: tenantKey(tenant, no),
       ...(await notOfMisfiled(store.rows, scope)),
     });
     const own =

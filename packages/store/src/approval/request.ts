@@ -5,12 +5,13 @@ import { appendAudit } from '../audit/append.ts';
 import { followApproval } from '../change/follow-approval.ts';
 import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../number/guard.ts';
 import { startJob, startJobs } from '../start/row.ts';
 import { requestKey } from '../ticket/open.ts';
 import { completeDraft } from './complete.ts';
 import type { ApprovalDraft, ApprovalOutcome, RequestOptions } from './port.ts';
-import { approvalKey, entriesOf, rowOf, subjectOf } from './row.ts';
+import { entriesOf, rowOf, subjectOf } from './row.ts';
 
 const recordOf = (
   draft: ApprovalDraft,
@@ -48,7 +49,7 @@ export const requestApproval =
       const first = key === undefined ? null : await rows.requests.findOne({ _id: key }, { session });
       if (first) {
         if (first.bodyHash !== request?.bodyHash) return { kind: 'conflict' };
-        const answered = await rows.approvals.findOne({ _id: approvalKey(tenant, first.no) }, { session });
+        const answered = await rows.approvals.findOne({ _id: tenantKey(tenant, first.no) }, { session });
         if (answered) return { kind: 'repeated', record: answered.record };
       }
       const [last] = await rows.approvals

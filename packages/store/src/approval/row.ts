@@ -2,6 +2,7 @@ import { isClosed } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Entry } from '../audit/entry.ts';
 import { hashOf } from '../core/hash.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 
 export type ApprovalRow = {
   /** `{tenant}/{no}` */
@@ -21,13 +22,11 @@ export type ApprovalRow = {
   record: ApprovalRecord;
 };
 
-export const approvalKey = (tenant: string, no: string): string => `${tenant}/${no}`;
-
 export const subjectOf = ({ subject }: Pick<ApprovalRecord, 'subject'>): string =>
   `${subject.type}/${subject.id}`;
 
 export const rowOf = (record: ApprovalRecord): ApprovalRow => ({
-  _id: approvalKey(record.tenant, record.no),
+  _id: tenantKey(record.tenant, record.no),
   tenant: record.tenant,
   customer: record.customer,
   subject: subjectOf(record),

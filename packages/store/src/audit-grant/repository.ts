@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { AuditGrant } from '@perennial/domain/access/auditor';
 import type { Change } from '@perennial/domain/audit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { iso } from '@perennial/domain/time/iso';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -9,8 +10,6 @@ import { hashOf } from '../core/hash.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
 import type { AuditGrantDraft } from './port.ts';
 import { rowOf } from './row.ts';
-
-const iso = (at: number): string => new Date(at).toISOString();
 
 const entryOf = (
   { tenant, actor, requestId }: Scope,

@@ -1,5 +1,6 @@
 import { shownValues } from '@perennial/domain/audit/personal';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { iso } from '@perennial/domain/time/iso';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
 import type { Page } from '../core/page.ts';
@@ -7,8 +8,6 @@ import { staffOnlyTickets } from '../ticket/readers.ts';
 import { ofTenant } from './marker.ts';
 import { numberOf, placeOf } from './place.ts';
 import type { AuditFilter, SealedEvent } from './port.ts';
-
-const instant = (ms: number): string => new Date(ms).toISOString();
 
 /** Sealed events in log order. The cursor is the last returned leaf index. */
 export const listEvents =
@@ -20,8 +19,8 @@ export const listEvents =
     const after = numberCursor(cursor);
     const { $gte, $lt } = ofTenant(tenant);
     const at = {
-      ...(from === undefined ? {} : { $gte: instant(from) }),
-      ...(to === undefined ? {} : { $lt: instant(to) }),
+      ...(from === undefined ? {} : { $gte: iso(from) }),
+      ...(to === undefined ? {} : { $lt: iso(to) }),
     };
     const found = await rows.audit
       .find({

@@ -3,8 +3,8 @@ import { changeGate } from '@perennial/domain/change/approval';
 import { stepsAfter } from '@perennial/domain/change/follow-approval';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
-import { changeKey } from './row.ts';
 import { writeStep } from './write-step.ts';
 
 /** Brings a change to where its approval is, in the transaction that writes the approval. */
@@ -15,7 +15,7 @@ export const followApproval = async (
 ): Promise<void> => {
   const { tenant, subject, gate, no, rev, updatedAt } = approval;
   if (subject.type !== 'change' || gate !== changeGate) return;
-  let row = await rows.changeRecords.findOne({ _id: changeKey(tenant, subject.id) }, { session });
+  let row = await rows.changeRecords.findOne({ _id: tenantKey(tenant, subject.id) }, { session });
   if (!row) return;
   const cause = { tenant, actor: systemActor, requestId: no };
   for (const step of stepsAfter(row.record, approval))

@@ -12,13 +12,14 @@ import { requestKeyExpiry } from '../core/expiry.ts';
 import type { Page } from '../core/page.ts';
 import { atOwnSites, inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { numberAllocator } from '../ticket/number.ts';
 import { requestKey } from '../ticket/open.ts';
 import { insertChange } from './insert.ts';
 import type { ChangeFilter, ChangeOpened, ChangeOpening } from './port.ts';
-import { changeKey, rowOf } from './row.ts';
+import { rowOf } from './row.ts';
 import { writeStep } from './write-step.ts';
 
 export const changeRepository = (store: StoreContext) => {
@@ -39,7 +40,7 @@ export const changeRepository = (store: StoreContext) => {
         const first = key === undefined ? null : await rows.requests.findOne({ _id: key }, { session });
         if (first && first.bodyHash !== request?.bodyHash) return { kind: 'conflict' };
         const known =
-          first && (await rows.changeRecords.findOne({ _id: changeKey(tenant, first.no) }, { session }));
+          first && (await rows.changeRecords.findOne({ _id: tenantKey(tenant, first.no) }, { session }));
         if (known) return { kind: 'repeated', record: known.record };
         await insertChange(rows, session, scope, record);
         if (key !== undefined && request) {
@@ -63,7 +64,7 @@ export const changeRepository = (store: StoreContext) => {
       { id, at, reason }: { id: string; at: number; reason?: string | undefined },
     ): Promise<ChangeRecord | undefined> =>
       transact(async (session) => {
-        const row = await rows.changeRecords.findOne({ _id: changeKey(scope.tenant, no) }, { session });
+        const row = await rows.changeRecords.findOne({ _id: tenantKey(scope.tenant, no) }, { session });
         if (!row || (scope.customer !== undefined && row.customer !== scope.customer)) return undefined;
         if (row.steps.includes(id)) return row.record;
         const refusal = refusalOfStep(row.record, step, scope.actor.id);
@@ -82,7 +83,7 @@ export const changeRepository = (store: StoreContext) => {
     async get(scope: Scope, no: string): Promise<ChangeRecord | undefined> {
       const { tenant, customer } = scope;
       const row = await rows.changeRecords.findOne({
-        _id: changeKey(tenant, no),
+        _id: tenantKey(tenant, no),
         ...atOwnSites(scope, 'record.sites'),
       });
       const own = row && (customer === undefined || row.customer === customer);
@@ -101,7 +102,7 @@ export const changeRepository = (store: StoreContext) => {
     reminded: (of: ChangeRecord, letters: Delivery[]): Promise<void> =>
       transact(async (session) => {
         const { tenant, no, customer } = of;
-        const row = await rows.changeRecords.findOne({ _id: changeKey(tenant, no) }, { session });
+        const row = await rows.changeRecords.findOne({ _id: tenantKey(tenant, no) }, { session });
         const { effectiveness } = row?.record ?? {};
         if (!row || !effectiveness || row.record.rev !== of.rev) return;
         await queueDeliveries(rows, session, letters);

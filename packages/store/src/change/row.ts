@@ -1,4 +1,5 @@
 import type { ChangeRecord } from '@perennial/domain/change/rules';
+import { tenantKey } from '../core/tenant-key.ts';
 
 export type ChangeRow = {
   /** `{tenant}/{no}` */
@@ -31,12 +32,10 @@ const remindAt = (
   return remindedAt === undefined ? dueAt : remindedAt + remindEveryMs;
 };
 
-export const changeKey = (tenant: string, no: string): string => `${tenant}/${no}`;
-
 /** `steps` and `of` are the row's own: the record says nothing of them. */
 export const rowOf = (record: ChangeRecord, { steps, of }: Pick<ChangeRow, 'steps' | 'of'>): ChangeRow => ({
   ...(remindAt(record, { of }) === undefined ? {} : { remindAt: remindAt(record, { of }) }),
-  _id: changeKey(record.tenant, record.no),
+  _id: tenantKey(record.tenant, record.no),
   tenant: record.tenant,
   ...(record.customer === undefined ? {} : { customer: record.customer }),
   kind: record.kind,

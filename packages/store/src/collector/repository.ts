@@ -9,7 +9,7 @@ import { scheduleJob } from '../job/write.ts';
 
 type RunRef = Pick<CollectorRun, 'tenant' | 'id'>;
 
-const keyOf = ({ tenant, id }: RunRef): { _id: string } => ({ _id: `${tenant}/${id}` });
+const runFilter = ({ tenant, id }: RunRef): { _id: string } => ({ _id: `${tenant}/${id}` });
 
 const withoutOutput = ({ id, kind, gap, anomalies }: CollectorResult): CollectorResult => ({
   id,
@@ -32,7 +32,7 @@ export const collectorRunRepository = ({ rows, transact, now }: StoreContext) =>
       const ref = { tenant: scope.tenant, id: `${site}.${number}` };
       const run = { ...ref, customer, site, number, at: now() };
       const { upsertedCount } = await rows.collectorRuns.updateOne(
-        keyOf(ref),
+        runFilter(ref),
         { $setOnInsert: { ...run, results: [] }, $addToSet: { tickets: { $each: tickets } } },
         { upsert: true, session },
       );
@@ -50,10 +50,10 @@ export const collectorRunRepository = ({ rows, transact, now }: StoreContext) =>
       return ref.id;
     }),
   async attach(run: RunRef, ticket: string): Promise<void> {
-    await rows.collectorRuns.updateOne(keyOf(run), { $addToSet: { tickets: ticket } });
+    await rows.collectorRuns.updateOne(runFilter(run), { $addToSet: { tickets: ticket } });
   },
   get: async (run: RunRef): Promise<CollectorRun | undefined> =>
-    (await rows.collectorRuns.findOne(keyOf(run))) ?? undefined,
+    (await rows.collectorRuns.findOne(runFilter(run))) ?? undefined,
   latest: async (tenant: string, site: string): Promise<CollectorRun | undefined> =>
     (await rows.collectorRuns.findOne({ tenant, site }, { sort: { number: -1 } })) ?? undefined,
   /** The ten newest, newest first. */
@@ -65,7 +65,7 @@ export const collectorRunRepository = ({ rows, transact, now }: StoreContext) =>
       const { tenant, customer, id } = run;
       const options = { session, ignoreUndefined: true };
       const { modifiedCount } = await rows.collectorRuns.updateOne(
-        { ...keyOf(run), 'results.id': { $ne: result.id } },
+        { ...runFilter(run), 'results.id': { $ne: result.id } },
         { $push: { results: withoutOutput(result) } },
         options,
       );
@@ -78,7 +78,7 @@ export const collectorRunRepository = ({ rows, transact, now }: StoreContext) =>
       );
     }),
   async end(run: RunRef): Promise<void> {
-    await rows.collectorRuns.updateOne(keyOf(run), { $min: { endedAt: now() } });
+    await rows.collectorRuns.updateOne(runFilter(run), { $min: { endedAt: now() } });
   },
   /** The results with their raw output, until it expires. */
   outputs: async ({ tenant, id }: RunRef): Promise<CollectorResult[]> =>

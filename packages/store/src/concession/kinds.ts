@@ -6,9 +6,9 @@ import { startOf } from '../contract/effective.ts';
 import { newestContract } from '../contract/write.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import { writeDecision } from '../credit/decide.ts';
-import { creditKey } from '../credit/row.ts';
 import { applyRecalculation } from '../recalculation/apply.ts';
 import { writeAmendment } from '../run/amend.ts';
 import { knownContracts } from '../ticket/known-contracts.ts';
@@ -45,7 +45,7 @@ const kinds: { [K in keyof ConcessionChanges]: Prepare<ConcessionChanges[K]> } =
   },
 
   async credit({ store, session, scope }, { id, command, state, amount }) {
-    const row = await store.rows.credits.findOne({ _id: creditKey(scope.tenant, id) }, { session });
+    const row = await store.rows.credits.findOne({ _id: tenantKey(scope.tenant, id) }, { session });
     if (row?.credit.state !== state || row.credit.amount !== amount) return undefined;
     if (!allowedFor(row.credit).includes(command.name)) return undefined;
     return () => writeDecision(store, session, scope, knownContracts(store), row, command);

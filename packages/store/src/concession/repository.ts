@@ -7,10 +7,10 @@ import {
 } from '@perennial/domain/concession/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { ApprovalDraft, RequestOptions } from '../approval/port.ts';
-import { approvalKey } from '../approval/row.ts';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { hasPast } from './has-past.ts';
 import { prepare } from './kinds.ts';
 import type { ConcessionDraft } from './port.ts';
@@ -55,7 +55,7 @@ export const concessionRepository = (store: StoreContext) => ({
         requestedBy: author,
         requestedAt: openedAt,
       };
-      const _id = approvalKey(tenant, no);
+      const _id = tenantKey(tenant, no);
       await rows.concessions.insertOne({ _id, tenant, customer, actor, what, record }, { session });
       await appendAudit(rows, session, [concessionEntry(scope, record, openedAt, reason)]);
     };
@@ -64,7 +64,7 @@ export const concessionRepository = (store: StoreContext) => ({
 
   /** Whether the approval belongs to a concession whose subject has changed since the request. */
   async isStale(scope: Scope, approval: string): Promise<boolean> {
-    const row = await store.rows.concessions.findOne({ _id: approvalKey(scope.tenant, approval) });
+    const row = await store.rows.concessions.findOne({ _id: tenantKey(scope.tenant, approval) });
     if (row?.record.state !== 'pending') return row?.record.state === 'stale';
     return store.transact(async (session) => !(await prepare({ store, session, scope }, row.what)));
   },

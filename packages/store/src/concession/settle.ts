@@ -2,10 +2,10 @@ import { counted } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { type Concession, concessionSubject } from '@perennial/domain/concession/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { approvalKey } from '../approval/row.ts';
 import { appendAudit } from '../audit/append.ts';
 import { type Cause, type Entry, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import { prepare } from './kinds.ts';
 
@@ -34,7 +34,7 @@ export const settleConcession = async (
   const { tenant, no, subject, state } = approval;
   if (subject.type !== concessionSubject || state === 'pending') return;
   const { rows, now } = store;
-  const row = await rows.concessions.findOne({ _id: approvalKey(tenant, no) }, { session });
+  const row = await rows.concessions.findOne({ _id: tenantKey(tenant, no) }, { session });
   if (row?.record.state !== 'pending') return;
   const scope = { tenant, actor: row.actor, requestId: no };
   const [signature] = state === 'approved' ? counted(approval) : [];

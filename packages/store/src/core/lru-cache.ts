@@ -23,7 +23,7 @@ export const cachedById = <T>(most: number, read: (ids: string[]) => Promise<Ent
 
 export type Version = { id: string; version: number };
 
-const keyOf = ({ id, version }: Version): string => `${id}@${version}`;
+const versionKey = ({ id, version }: Version): string => `${id}@${version}`;
 
 /**
  * A cache for rows that change, for callers who know their current versions. `read` gets the ids of the others. A row
@@ -35,9 +35,9 @@ export const cachedByVersion = <T>(
 ) => {
   const cached = cachedById<T>(most, async (keys) => {
     const rows = await read(keys.map((key) => key.slice(0, key.lastIndexOf('@'))));
-    return rows.map((row) => [keyOf(row), row.value]);
+    return rows.map((row) => [versionKey(row), row.value]);
   });
   return async (versions: readonly Version[]): Promise<T[]> => [
-    ...(await cached(versions.map(keyOf))).values(),
+    ...(await cached(versions.map(versionKey))).values(),
   ];
 };

@@ -5,12 +5,13 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { type By, creditEntry } from './audit-entry.ts';
 import type { CreditRecord } from './port.ts';
 import { recompute } from './recompute.ts';
-import { creditKey, recordOf } from './row.ts';
+import { recordOf } from './row.ts';
 import type { CreditRow } from './stored.ts';
 
 export const creditRefusal = (
@@ -88,7 +89,7 @@ export const decideCredit =
   ): Promise<CreditRecord | undefined> =>
     store.transact(async (session) => {
       const { tenant, customer } = scope;
-      const old = await store.rows.credits.findOne({ _id: creditKey(tenant, id) }, { session });
+      const old = await store.rows.credits.findOne({ _id: tenantKey(tenant, id) }, { session });
       if (!old || (customer !== undefined && old.customer !== customer)) return undefined;
       if (answered(old, request)) return recordOf(old);
       return writeDecision(store, session, scope, contractOf, old, command, request);

@@ -2,9 +2,10 @@
 import type { Contract } from '@perennial/domain/contract/rules';
 import { canonicalize } from '../core/canonicalize.ts';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
-import { creditIdOf, creditKey, creditRow } from './row.ts';
+import { creditIdOf, creditRow } from './row.ts';
 import { spreadCredits } from './spread.ts';
 import type { BreachRow, CreditRow } from './stored.ts';
 
@@ -66,7 +67,7 @@ export const recompute = async (
   const written = credits.flatMap((credit): Written[] => {
     const breach = breaches.get(credit.breach);
     if (!breach) throw new Error(`credit ${credit.id} has no breach`);
-    const _id = creditKey(tenant, creditIdOf(breach, credit.clause));
+    const _id = tenantKey(tenant, creditIdOf(breach, credit.clause));
     const [before, now] = [old.get(_id), standing.get(_id)];
     if (before && canonicalize(before.credit) === canonicalize(credit)) return [];
     const row = creditRow(breach, version(breach.version), credit, now ?? before);

@@ -8,11 +8,12 @@ import { textCursor } from '../core/cursor.ts';
 import type { Page } from '../core/page.ts';
 import { positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { staffOnlyTickets } from '../ticket/readers.ts';
 import { decideCredit } from './decide.ts';
 import type { CreditRecord } from './port.ts';
-import { creditKey, recordOf } from './row.ts';
+import { recordOf } from './row.ts';
 import type { CreditRow } from './stored.ts';
 
 /** Each credit is judged in its own contract's time zone. */
@@ -79,7 +80,7 @@ export const creditRepository = (store: StoreContext, contractOf: KnownContracts
   async get(scope: Scope, id: string): Promise<CreditRecord | undefined> {
     const { tenant, customer } = scope;
     const row = await store.rows.credits.findOne({
-      _id: creditKey(tenant, id),
+      _id: tenantKey(tenant, id),
       ...(await withoutRefiled(store, scope)),
     });
     const own = row && (customer === undefined || row.customer === customer);

@@ -4,10 +4,9 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import type { BreachFact, Credit } from '@perennial/domain/credit/rules';
 import { periodOf } from '@perennial/domain/entitlement/period';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { CreditRecord } from './port.ts';
 import type { BreachRow, CreditRow } from './stored.ts';
-
-export const creditKey = (tenant: string, id: string): string => `${tenant}/${id}`;
 
 export const creditIdOf = ({ ticket, seq }: Pick<BreachRow, 'ticket' | 'seq'>, clause: string): string =>
   `${ticket}.${seq}.${clause}`;
@@ -40,7 +39,7 @@ export const creditRow = (
   const { timeZone } = contract;
   const id = creditIdOf(breach, credit.clause);
   return {
-    _id: creditKey(tenant, id),
+    _id: tenantKey(tenant, id),
     tenant,
     customer,
     contract: contract.id,

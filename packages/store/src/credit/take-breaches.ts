@@ -3,11 +3,11 @@
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import type { TicketFlush } from '../ticket/port.ts';
 import { withDuplicates } from '../ticket/readers.ts';
-import { ticketKey } from '../ticket/row.ts';
 import { creditEntry } from './audit-entry.ts';
 import { afterChange, breachChanges, speaksOfBreaches, voidsTicket } from './facts.ts';
 import { recompute, type Year } from './recompute.ts';
@@ -24,7 +24,7 @@ export const voiding = async (
   numbers: Iterable<string>,
   runId: string,
 ): Promise<News[]> => {
-  const filter = { _id: { $in: [...numbers].map((no) => ticketKey(tenant, no)) } };
+  const filter = { _id: { $in: [...numbers].map((no) => tenantKey(tenant, no)) } };
   const found = [
     ...(await rows.tickets.find(filter).toArray()),
     ...(await rows.archive.find(filter).toArray()),

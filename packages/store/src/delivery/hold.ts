@@ -2,11 +2,11 @@
 
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import { cached } from '../reference/cache.ts';
 import { isHeldRow } from '../register/held.ts';
 import { registerKey } from '../register/references.ts';
-import { ticketKey } from '../ticket/row.ts';
 import type { Delivery } from './port.ts';
 
 /** The recipient, or an administrator, has just asked for exactly this message. */
@@ -47,7 +47,7 @@ export const holdCheck = (rows: Collections, session: Session) => {
     const customer = delivery.customer || (await rowOf(personKey))?.customer;
     if (!customer || !(await isHeld(tenant, customer))) return undefined;
     if (audience === 'requester' || audience === 'cc') {
-      const ticket = await rows.tickets.findOne({ _id: ticketKey(tenant, delivery.ticket) }, { session });
+      const ticket = await rows.tickets.findOne({ _id: tenantKey(tenant, delivery.ticket) }, { session });
       return ticket?.record.imported && !writtenByStaff.includes(event) ? customer : undefined;
     }
     const person = await rowOf(personKey);

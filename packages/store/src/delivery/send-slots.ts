@@ -7,13 +7,13 @@ import { hashOf } from '../core/hash.ts';
 const marginMs = 5_000;
 
 const idOf = ({ tenant, budget, address }: SendSlot): string => `${tenant}/${budget}/${hashOf(address)}`;
-const keyOf = ({ key }: SendSlot): string => hashOf(key).slice(-16);
+const slotId = ({ key }: SendSlot): string => hashOf(key).slice(-16);
 
 export const sendSlotRepository = ({ rows, transact, now }: StoreContext) => ({
   /** Counts the message and returns 0, or returns the milliseconds until it would fit. */
   take: (slot: SendSlot): Promise<number> =>
     transact(async (session) => {
-      const [_id, key, at] = [idOf(slot), keyOf(slot), now()];
+      const [_id, key, at] = [idOf(slot), slotId(slot), now()];
       const limits = sendLimits[slot.budget].map(({ count, ms }) => ({ count, ms: ms + marginMs }));
       const longest = Math.max(...limits.map(({ ms }) => ms));
       const row = await rows.sendSlots.findOne({ _id }, { session });
@@ -30,6 +30,6 @@ export const sendSlotRepository = ({ rows, transact, now }: StoreContext) => ({
       return 0;
     }),
   async release(slot: SendSlot): Promise<void> {
-    await rows.sendSlots.updateOne({ _id: idOf(slot) }, { $pull: { sent: { key: keyOf(slot) } } });
+    await rows.sendSlots.updateOne({ _id: idOf(slot) }, { $pull: { sent: { key: slotId(slot) } } });
   },
 });

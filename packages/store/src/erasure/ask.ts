@@ -12,6 +12,7 @@ import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
@@ -21,7 +22,7 @@ import { begin } from './begin.ts';
 import { type Found, findPerson } from './find-person.ts';
 import { note } from './note.ts';
 import { obstaclesOf } from './obstacles.ts';
-import { type ErasureRow, erasureKey, viewOf } from './row.ts';
+import { type ErasureRow, viewOf } from './row.ts';
 import { firstStep } from './steps.ts';
 
 const conflict = (message: Message): DomainError => new DomainError('erasure.conflict', message);
@@ -54,7 +55,7 @@ export const erasureCommands = (store: StoreContext) => {
     scope: Scope,
     { person: { id: person } }: Found,
   ): Promise<ErasureRow> => {
-    const row = await rows.erasures.findOne({ _id: erasureKey(scope.tenant, person) }, { session });
+    const row = await rows.erasures.findOne({ _id: tenantKey(scope.tenant, person) }, { session });
     if (!row) throw conflict(msg('erasure.notRequested', { person }));
     if (row.phase !== 'asked') throw conflict(msg('erasure.notWaiting', { person, phase: row.phase }));
     return row;
@@ -82,7 +83,7 @@ export const erasureCommands = (store: StoreContext) => {
         const found = await find(session, scope, id);
         const person = found.person.id;
         refuseFault(askingFault(actor, person));
-        const _id = erasureKey(tenant, person);
+        const _id = tenantKey(tenant, person);
         const old = await rows.erasures.findOne({ _id }, { session });
         if (old && old.phase !== 'cancelled')
           throw conflict(msg('erasure.alreadyRequested', { person, phase: old.phase }));

@@ -5,10 +5,9 @@ import { withRows } from '@perennial/domain/people/edit-list';
 import { identityOf, listPeople, type PeopleRows } from '@perennial/domain/people/list';
 import { type Person, personRow, registers } from '@perennial/domain/register/schema';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import { registerKey } from '../register/references.ts';
-import { ticketKey } from '../ticket/row.ts';
-import { erasureKey } from './row.ts';
 
 export type Read = { rows: Collections; session: Session; tenant: string };
 
@@ -38,7 +37,7 @@ const findKnown = async ({ rows, session, tenant }: Read, id: string): Promise<F
   const stored = await rows.registers.findOne({ _id: registerKey(tenant, 'people', id) }, { session });
   if (stored) return { person: personRow.parse(stored.row), isRegistered: true };
   // A contact's id changes with their name or address, so the request remembers them.
-  const asked = await rows.erasures.findOne({ _id: erasureKey(tenant, id) }, { session });
+  const asked = await rows.erasures.findOne({ _id: tenantKey(tenant, id) }, { session });
   return asked?.unregistered && { person: asked.unregistered, isRegistered: false };
 };
 
@@ -56,7 +55,7 @@ const findRequester = async (read: Read, no: string): Promise<Found | undefined>
   const { rows, session, tenant } = read;
   const known = await findKnown(read, requesterId(no));
   if (known) return known;
-  const filter = { _id: ticketKey(tenant, no) };
+  const filter = { _id: tenantKey(tenant, no) };
   const ticket =
     (await rows.tickets.findOne(filter, { session })) ?? (await rows.archive.findOne(filter, { session }));
   if (!ticket?.record.requester.name) return undefined;

@@ -2,8 +2,8 @@
 
 import { batched } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { TicketFlush } from '../ticket/port.ts';
-import { ticketKey } from '../ticket/row.ts';
 import { isAnyErasureRunning } from './any-running.ts';
 import { loadReviewList } from './review-list.ts';
 import type { ErasureRow } from './row.ts';
@@ -43,7 +43,7 @@ export const erasedFromFlush = (store: StoreContext) => {
   return async (given: TicketFlush): Promise<TicketFlush> => {
     if (!(await isAnyErasureRunning(store.rows, given.record.tenant))) return given;
     let flush = given;
-    for (const row of await erasuresOf(ticketKey(given.record.tenant, given.record.no)))
+    for (const row of await erasuresOf(tenantKey(given.record.tenant, given.record.no)))
       flush = await sweepFlush(store, row, flush);
     return flush;
   };

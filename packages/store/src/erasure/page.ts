@@ -3,12 +3,13 @@ import { appendAudit } from '../audit/append.ts';
 import { personalValues } from '../audit/personal-values.ts';
 import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
 import { keptIds } from './ids.ts';
 import { entryOf } from './note.ts';
 import type { ErasureJob, Place } from './port.ts';
-import { type ErasureRow, erasureKey, jobOf, placeOf } from './row.ts';
+import { type ErasureRow, jobOf, placeOf } from './row.ts';
 import { subjectOf } from './subject.ts';
 import type { Done, Step } from './work.ts';
 
@@ -70,7 +71,7 @@ export const takePage = (store: StoreContext, steps: Step[]) => {
     const step = await firstStepWithRows(steps, rows, job);
     return transact(async (session) => {
       const { tenant, person } = job;
-      const _id = erasureKey(tenant, person);
+      const _id = tenantKey(tenant, person);
       const row = await rows.erasures.findOne({ _id }, { session });
       // Somebody else has taken this page, or its answer got lost.
       if (!row || !step || row.state !== 'queued' || !isAt(row, job.place)) return undefined;

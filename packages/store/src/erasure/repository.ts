@@ -2,6 +2,7 @@ import type { Erasure } from '@perennial/domain/erasure/rules';
 import { termsOf } from '@perennial/domain/erasure/terms';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { setJobDue } from '../job/write.ts';
 import type { AnyRecordTypes } from '../record/repository.ts';
 import { isAnyErasureRunning } from './any-running.ts';
@@ -11,7 +12,7 @@ import { note } from './note.ts';
 import { takePage } from './page.ts';
 import type { ErasureJob } from './port.ts';
 import { erasureReview, sweepAgain } from './review.ts';
-import { type ErasureRow, erasureKey, jobOf, viewOf } from './row.ts';
+import { type ErasureRow, jobOf, viewOf } from './row.ts';
 import { stepsOf } from './steps.ts';
 import { treatmentsOf } from './treatments.ts';
 
@@ -25,7 +26,7 @@ export const erasureRepository = (store: StoreContext, recordTypes: AnyRecordTyp
     list: async ({ tenant }: Pick<Scope, 'tenant'>): Promise<Erasure[]> =>
       (await rows.erasures.find({ tenant }).sort({ _id: 1 }).toArray()).map(viewOf),
     async get({ tenant }: Pick<Scope, 'tenant'>, person: string): Promise<Erasure | undefined> {
-      const row = await rows.erasures.findOne({ _id: erasureKey(tenant, person) });
+      const row = await rows.erasures.findOne({ _id: tenantKey(tenant, person) });
       return row ? viewOf(row) : undefined;
     },
     /** Whether any erasure of the tenant has finished. */
@@ -53,13 +54,13 @@ export const erasureRepository = (store: StoreContext, recordTypes: AnyRecordTyp
       }),
     /** Undefined unless the erasure is confirmed and unfinished. `dueAt` is when it should go on at the latest. */
     async pending(tenant: string, person: string): Promise<(ErasureJob & { dueAt: number }) | undefined> {
-      const row = await rows.erasures.findOne({ _id: erasureKey(tenant, person), state: 'queued' });
+      const row = await rows.erasures.findOne({ _id: tenantKey(tenant, person), state: 'queued' });
       return row ? { ...jobOf(row), dueAt: row.dueAt } : undefined;
     },
     page: takePage(store, stepsOf(treatments)),
     async failed({ tenant, person, attempts }: ErasureJob, error: string, retryAt: number): Promise<void> {
       const set = { error: error.slice(0, 500), attempts: attempts + 1, dueAt: retryAt };
-      await rows.erasures.updateOne({ _id: erasureKey(tenant, person) }, { $set: set });
+      await rows.erasures.updateOne({ _id: tenantKey(tenant, person) }, { $set: set });
       await setJobDue(rows, 'erasure', { tenant, id: person }, retryAt);
     },
   };

@@ -16,13 +16,14 @@ import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { pageOf, pairCursor } from '../core/cursor.ts';
 import type { Page } from '../core/page.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
 import { refuseOnHold } from '../retention/hold.ts';
 import { note } from './note.ts';
 import { countItems } from './review-list.ts';
-import { type ErasureRow, erasureKey, nextRound, viewOf } from './row.ts';
+import { type ErasureRow, nextRound, viewOf } from './row.ts';
 
 /** A ticked contact of the person's name is the person, so its addresses are searched for too. */
 const withTickedContacts = async (
@@ -102,7 +103,7 @@ export const erasureReview = (store: StoreContext) => {
         const { tenant, actor } = scope;
         const fault = askingFault(actor, person);
         if (fault) throw new DomainError('erasure.conflict', secondPersonFaults[fault]);
-        const old = await rows.erasures.findOne({ _id: erasureKey(tenant, person) }, { session });
+        const old = await rows.erasures.findOne({ _id: tenantKey(tenant, person) }, { session });
         if (!old?.confirmed || (old.phase === 'done' && !old.review?.open))
           throw new DomainError('erasure.conflict', msg('erasure.nothingToReview', { person }));
         if (erase.length > 0) await refuseOnHold(rows, tenant, session);

@@ -49,8 +49,6 @@ const beforeSweeps = ['identity', 'accounts', 'register'];
 export const nextRound = ({ round, step }: ErasureRow): Partial<ErasureRow> =>
   beforeSweeps.includes(step) ? {} : { round: round + 1, step: firstSweep, after: '', kept: {}, blocked: [] };
 
-export const erasureKey = (tenant: string, person: string): string => `${tenant}/${person}`;
-
 export const viewOf = (row: ErasureRow): Erasure => {
   const { tenant, person, phase, asked, confirmed, cancelled, counts, remaining, retained, doneAt, error } =
     row;

@@ -4,7 +4,7 @@ import { requestKeyExpiry } from '../core/expiry.ts';
 import type { Session } from '../core/transaction.ts';
 
 /** No workflow id has a space. */
-const keyOf = (workflowId: string, commandId: string): string => `${workflowId} ${commandId}`;
+const appliedId = (workflowId: string, commandId: string): string => `${workflowId} ${commandId}`;
 
 /** Call it in the transaction that stores the events. */
 export const recordCommands = async (
@@ -15,7 +15,7 @@ export const recordCommands = async (
   const update = { $set: { expiresAt: requestKeyExpiry(now()) } };
   const writes = written
     .flatMap(({ workflowId, events }) =>
-      events.flatMap(({ commandId }) => (commandId ? keyOf(workflowId, commandId) : [])),
+      events.flatMap(({ commandId }) => (commandId ? appliedId(workflowId, commandId) : [])),
     )
     .map((_id) => ({ updateOne: { filter: { _id }, update, upsert: true } }));
   if (writes.length > 0) await rows.appliedCommands.bulkWrite(writes, { session });
@@ -23,10 +23,10 @@ export const recordCommands = async (
 
 export const appliedCommands = ({ rows }: StoreContext) => ({
   has: async (workflowId: string, commandId: string): Promise<boolean> =>
-    (await rows.appliedCommands.findOne({ _id: keyOf(workflowId, commandId) })) !== null,
+    (await rows.appliedCommands.findOne({ _id: appliedId(workflowId, commandId) })) !== null,
   /** Oldest first. */
   async latest(workflowId: string, limit: number): Promise<string[]> {
-    const prefix = keyOf(workflowId, '');
+    const prefix = appliedId(workflowId, '');
     const found = await rows.appliedCommands
       .find({ _id: { $gt: prefix, $lt: `${workflowId}!` } }, { hint: { _id: 1 } })
       .sort({ expiresAt: -1 })

@@ -3,6 +3,7 @@ import type { mongo } from 'mongoose';
 import { appendAudit } from '../audit/append.ts';
 import { canonicalize } from '../core/canonicalize.ts';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import type { PlanRow } from './plan-row.ts';
 import type { PlanText, StoredText } from './port.ts';
@@ -13,8 +14,6 @@ export type PlanKind<P> = {
   collection: mongo.Collection<PlanRow>;
   hashOf: (plan: P) => string;
 };
-
-const planKey = (tenant: string, hash: string): string => `${tenant}/${hash}`;
 
 /** @throws Error if the stored plan no longer matches its hash, so that it cannot run. */
 const planOf = <P>({ hashOf }: PlanKind<P>, row: PlanRow): StoredText<P> => {
@@ -29,7 +28,7 @@ export const readPlan = async <P>(
   tenant: string,
   hash: string,
 ): Promise<StoredText<P> | undefined> => {
-  const row = await kind.collection.findOne({ _id: planKey(tenant, hash) });
+  const row = await kind.collection.findOne({ _id: tenantKey(tenant, hash) });
   return row ? planOf(kind, row) : undefined;
 };
 
@@ -44,7 +43,7 @@ export const addPlan = async <P>(
   { hash, plan, text }: PlanText<P>,
   { customer, no, at, reason }: Of,
 ): Promise<StoredText<P>> => {
-  const _id = planKey(tenant, hash);
+  const _id = tenantKey(tenant, hash);
   const found = await kind.collection.findOne({ _id }, { session });
   if (found) return planOf(kind, found);
   const row: PlanRow = { _id, tenant, hash, plan: canonicalize(plan), text, createdAt: at, by: actor.id };

@@ -12,7 +12,7 @@ export type NotificationQueue = 'notices' | 'deliveries';
 export const activeEveryMs = 4_000;
 const downAfterMs = 3 * activeEveryMs;
 
-const keyOf = (component: Component): string => `active-${component}`;
+const componentId = (component: Component): string => `active-${component}`;
 
 const queueOf = (rows: StoreContext['rows'], queue: NotificationQueue) =>
   queue === 'notices'
@@ -24,16 +24,19 @@ export const healthRepository = ({ rows, now }: StoreContext) => ({
     const at = now();
     const wasUp = { $gte: ['$value', at - downAfterMs] };
     const $set = { value: at, since: { $cond: [wasUp, { $ifNull: ['$since', at] }, at] } };
-    await rows.counters.updateOne({ _id: keyOf(component) }, [{ $set }], { upsert: true });
+    await rows.counters.updateOne({ _id: componentId(component) }, [{ $set }], { upsert: true });
   },
   /** Since when intake has been up without interruption. Undefined while it is down. */
   async intakeUpSince(): Promise<number | undefined> {
-    const row = await rows.counters.findOne({ _id: keyOf('intake'), value: { $gte: now() - downAfterMs } });
+    const row = await rows.counters.findOne({
+      _id: componentId('intake'),
+      value: { $gte: now() - downAfterMs },
+    });
     return row?.since;
   },
   /** Ms since the last `markActive` of any replica; Infinity if there was none. */
   async idleMs(component: Component): Promise<number> {
-    const row = await rows.counters.findOne({ _id: keyOf(component) });
+    const row = await rows.counters.findOne({ _id: componentId(component) });
     return row ? Math.max(0, now() - row.value) : Number.POSITIVE_INFINITY;
   },
   /** Ms for which the oldest due row has waited; 0 if none is due. A row that awaits its retry is not due. */

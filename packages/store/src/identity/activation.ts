@@ -77,5 +77,3 @@ export const activationRepository = ({ rows, transact, now }: StoreContext) => {
     reactivate: setActive(true),
   };
 };
-
-export type ActivationRepository = ReturnType<typeof activationRepository>;

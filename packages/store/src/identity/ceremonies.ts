@@ -28,5 +28,3 @@ export const ceremonyRepository = ({ rows, now }: StoreContext) => ({
     return { purpose, ...(account === undefined ? {} : { account }) };
   },
 });
-
-export type CeremonyRepository = ReturnType<typeof ceremonyRepository>;

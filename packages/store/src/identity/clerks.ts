@@ -75,5 +75,3 @@ export const clerkRepository = (context: StoreContext) => {
     },
   };
 };
-
-export type ClerkRepository = ReturnType<typeof clerkRepository>;

@@ -60,5 +60,3 @@ export const externalIdentityRepository = ({ rows, transact, now }: StoreContext
       return true;
     }),
 });
-
-export type ExternalIdentityRepository = ReturnType<typeof externalIdentityRepository>;

@@ -142,5 +142,3 @@ export const linkRepository = ({ rows, transact, now }: StoreContext) => ({
     });
   },
 });
-
-export type LinkRepository = ReturnType<typeof linkRepository>;

@@ -211,5 +211,3 @@ export const loginRepository = ({ rows, transact, now }: StoreContext) => {
       ),
   };
 };
-
-export type LoginRepository = ReturnType<typeof loginRepository>;

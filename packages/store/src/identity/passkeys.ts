@@ -149,5 +149,3 @@ export const passkeyRepository = ({ rows, transact, now }: StoreContext) => {
       }),
   };
 };
-
-export type PasskeyRepository = ReturnType<typeof passkeyRepository>;

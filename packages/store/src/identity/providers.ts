@@ -91,5 +91,3 @@ export const providerRepository = ({ rows, transact, now }: StoreContext) => ({
       return provider;
     }),
 });
-
-export type IdentityProviderRepository = ReturnType<typeof providerRepository>;

@@ -108,5 +108,3 @@ export const sentCodeRepository = ({ rows, transact, now }: StoreContext) => {
       }),
   };
 };
-
-export type SentCodeRepository = ReturnType<typeof sentCodeRepository>;

@@ -171,5 +171,3 @@ export const sessionRepository = (context: StoreContext) => {
     },
   };
 };
-
-export type SessionRepository = ReturnType<typeof sessionRepository>;

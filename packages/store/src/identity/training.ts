@@ -72,5 +72,3 @@ export const trainingRepository = ({ rows, transact, now }: StoreContext) => {
       }),
   };
 };
-
-export type TrainingRepository = ReturnType<typeof trainingRepository>;

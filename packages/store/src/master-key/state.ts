@@ -26,7 +26,7 @@ export const followKeyState = async (context: StoreContext, ring: MasterKeyRing)
   const needed = state.previous
     ? `the keys ${state.id} and ${state.previous} until \`perennial rotate-keys\` has finished`
     : `the key ${state.id}`;
-  const keyOf = (id: string): Uint8Array => {
+  const masterKeyOf = (id: string): Uint8Array => {
     const key = ring.keys.find((one) => masterKeyId(one) === id);
     if (key) return key;
     throw new StoreNotUsable(
@@ -35,8 +35,8 @@ export const followKeyState = async (context: StoreContext, ring: MasterKeyRing)
       `add the key ${id} to PERENNIAL_MASTER_KEY; separate several keys with commas, the newest first`,
     );
   };
-  ring.active = keyOf(state.id);
-  ring.previous = state.previous === undefined ? undefined : keyOf(state.previous);
+  ring.active = masterKeyOf(state.id);
+  ring.previous = state.previous === undefined ? undefined : masterKeyOf(state.previous);
   ring.retired = state.retired.map(({ id, wrapped, tickets }) => ({
     key: wrapper(ring).unwrap(retiredKeyBinding(id), wrapped),
     tickets,

@@ -5,10 +5,11 @@ import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { masterKeyNeeded } from '../secret/key-ring.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import type { JobDraft, JobPut, StoredJob } from './port.ts';
-import { type JobRow, jobKey, jobRetentionMs } from './row.ts';
+import { type JobRow, jobRetentionMs } from './row.ts';
 
 /** The audit entry has only a hash of the encrypted request and result, which is therefore salted. */
 const entryOf = (
@@ -47,12 +48,12 @@ export const migrationJobRepository = (
   const askedOf = (row: JobRow): Asked => open(row, 'question', row.question);
   const answerOf = <K extends JobKind>(row: JobRow): { answer?: JobAnswer<K> } =>
     row.answer === undefined ? {} : { answer: open(row, 'answer', row.answer) };
-  const find = (tenant: string, id: string) => rows.migrationJobs.findOne({ _id: jobKey(tenant, id) });
+  const find = (tenant: string, id: string) => rows.migrationJobs.findOne({ _id: tenantKey(tenant, id) });
   return {
     put: (scope: Scope, { id, question, no, customer, reason }: JobDraft): Promise<JobPut> =>
       transact(async (session) => {
         const { tenant, actor, requestId } = scope;
-        const _id = jobKey(tenant, id);
+        const _id = tenantKey(tenant, id);
         const asked: Asked = { question, ...(reason === undefined ? {} : { reason }) };
         const by = { id: actor.id, kind: actor.kind };
         const found = await rows.migrationJobs.findOne({ _id }, { session });
@@ -113,7 +114,7 @@ export const migrationJobRepository = (
     /** Only the first result is stored. */
     answer: (tenant: string, id: string, answer: JobAnswer): Promise<void> =>
       transact(async (session) => {
-        const _id = jobKey(tenant, id);
+        const _id = tenantKey(tenant, id);
         const row = await rows.migrationJobs.findOne({ _id }, { session });
         if (!row || row.answer !== undefined) return;
         const answered = { ...row, answer: seal(row, 'answer', answer) };

@@ -17,7 +17,5 @@ export type JobRow = {
   expiresAt: Date;
 };
 
-export const jobKey = (tenant: string, id: string): string => `${tenant}/${id}`;
-
 /** Long enough for a client to retry an unanswered request. */
 export const jobRetentionMs = 86_400_000;

@@ -3,7 +3,7 @@ import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
-import { migrationKey } from '../migration/row.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { type MeasuredBatch, measuredHash, measuredStream, partOf, type StoredMeasured } from './row.ts';
 
 const entryOf = (
@@ -47,7 +47,7 @@ export const recordMeasured =
     const all: readonly StoredMeasured[] = asBatch ? [batchOf(first, measured)] : measured;
     await transact(async (session) => {
       const run = await rows.migrations.findOne(
-        { _id: migrationKey(tenant, no) },
+        { _id: tenantKey(tenant, no) },
         { session, projection: { customer: 1 } },
       );
       await rows.migrationMeasured.bulkWrite(

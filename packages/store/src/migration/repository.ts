@@ -7,6 +7,7 @@ import { textCursor } from '../core/cursor.ts';
 import type { Page } from '../core/page.ts';
 import { inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Meter } from '../entitlement/meter.ts';
 import { openFlow } from '../flow/open.ts';
 import { addPlan, readPlan } from '../flow/plans.ts';
@@ -17,7 +18,7 @@ import { numberAllocator } from '../ticket/number.ts';
 import { flushMigration } from './flush.ts';
 import { planKind } from './plan-kind.ts';
 import type { MigrationFilter, MigrationOpening, PlanDraft, StoredPlan } from './port.ts';
-import { migrationKey, rowOf } from './row.ts';
+import { rowOf } from './row.ts';
 
 export const migrationRepository = (store: StoreContext, meter: Meter) => {
   const { rows, transact, now } = store;
@@ -40,7 +41,7 @@ export const migrationRepository = (store: StoreContext, meter: Meter) => {
         kind,
         rowOf,
         collection: rows.migrations,
-        keyOf: migrationKey,
+        keyOf: tenantKey,
         also: async (session, at) => {
           // The reloaded run may still be ending, and hands over its reservation.
           if (record.replaces !== undefined)
@@ -59,7 +60,7 @@ export const migrationRepository = (store: StoreContext, meter: Meter) => {
       { no, reason }: { no: string; reason: string },
     ): Promise<StoredPlan> =>
       transact(async (session) => {
-        const _id = migrationKey(scope.tenant, no);
+        const _id = tenantKey(scope.tenant, no);
         const run = await rows.migrations.findOne({ _id }, { session });
         if (!run) throw new Error(`a plan for ${no}, which is not there`);
         const of = { customer: run.customer, no, at: now(), reason };
@@ -71,7 +72,7 @@ export const migrationRepository = (store: StoreContext, meter: Meter) => {
     /** Undefined when absent or outside the scope. */
     async get(scope: Scope, no: string): Promise<MigrationRecord | undefined> {
       const { tenant, customer } = scope;
-      const row = await rows.migrations.findOne({ _id: migrationKey(tenant, no) });
+      const row = await rows.migrations.findOne({ _id: tenantKey(tenant, no) });
       const own = row && (customer === undefined || row.customer === customer);
       return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
     },

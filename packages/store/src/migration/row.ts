@@ -1,4 +1,5 @@
 import { isOver, type MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { FlowRef } from '../flow/entries.ts';
 import type { RestoreHold } from '../flow/port.ts';
 
@@ -18,10 +19,8 @@ export type MigrationRow = {
   record: MigrationRecord;
 };
 
-export const migrationKey = (tenant: string, no: string): string => `${tenant}/${no}`;
-
 export const rowOf = (record: MigrationRecord): MigrationRow => ({
-  _id: migrationKey(record.tenant, record.no),
+  _id: tenantKey(record.tenant, record.no),
   tenant: record.tenant,
   customer: record.customer,
   site: record.site,

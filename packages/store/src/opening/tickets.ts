@@ -7,8 +7,9 @@ import { equal, placesOf, type Test } from '../archive-index/find.ts';
 import { type ArchiveIndexRow, pageSize, withoutReported } from '../archive-index/row.ts';
 import { endOf, startOf } from '../contract/effective.ts';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { ticketNo } from '../ticket/number.ts';
-import { reportedModule, ticketKey } from '../ticket/row.ts';
+import { reportedModule } from '../ticket/row.ts';
 
 export type OfContract = { rows: Collections; tenant: string; contract: Contract };
 
@@ -27,7 +28,7 @@ const archived = async (
       opened,
       endedSince,
     ))
-      $in.push(ticketKey(tenant, ticketNo(page.page * pageSize + place)));
+      $in.push(tenantKey(tenant, ticketNo(page.page * pageSize + place)));
   return { _id: { $in } };
 };
 

@@ -26,7 +26,7 @@ export type PagingProgress = Pick<Paging, 'round' | 'nextAt'> & {
 /** A workflow that is this late for its next step is started again. */
 const graceMs = 30_000;
 
-const keyOf = ({ tenant, id }: Job): string => `${tenant}/${id}`;
+const pagingId = ({ tenant, id }: Job): string => `${tenant}/${id}`;
 
 const pagingOf = ({ _id, state, dueAt, rev, ...paging }: PagingRow): Paging => paging;
 
@@ -63,7 +63,7 @@ export const pagingRepository = (store: StoreContext) => {
       );
     },
     async get(job: Job): Promise<Paging | undefined> {
-      const row = await rows.pagings.findOne({ _id: keyOf(job) });
+      const row = await rows.pagings.findOne({ _id: pagingId(job) });
       return row ? pagingOf(row) : undefined;
     },
     /** Oldest first. A customer has none. */
@@ -81,7 +81,7 @@ export const pagingRepository = (store: StoreContext) => {
     /** Records a step that was taken from the state `before`, unless another process has recorded it. */
     advance: (before: Paging, { attempt, deliveries = [], ...progress }: PagingProgress): Promise<void> =>
       transact(async (session) => {
-        const _id = keyOf(before);
+        const _id = pagingId(before);
         const found = await rows.pagings.findOne({ _id, round: before.round }, { session });
         if (found?.attempts.length !== before.attempts.length) return;
         const { people: _, ...rest } = found;
@@ -97,7 +97,7 @@ export const pagingRepository = (store: StoreContext) => {
     /** Its workflow has finished. */
     settle: (job: Job): Promise<void> =>
       transact(async (session) => {
-        await rows.pagings.updateOne({ _id: keyOf(job) }, { $set: { state: 'settled' } }, { session });
+        await rows.pagings.updateOne({ _id: pagingId(job) }, { $set: { state: 'settled' } }, { session });
         await removeJob(rows, session, 'paging', job);
       }),
   };

@@ -29,7 +29,6 @@ import {
 import type { Scope } from '@perennial/domain/scope/rules';
 import { allRounds } from '@perennial/domain/sla/rounds';
 import { summarizeWork } from '@perennial/domain/work-done/summarize';
-import { approvalKey } from '../approval/row.ts';
 import type { CalendarRepository } from '../calendar/repository.ts';
 import type { ChangeRepository } from '../change/repository.ts';
 import { concessionRepository } from '../concession/repository.ts';
@@ -39,6 +38,7 @@ import type { ContractRepository } from '../contract/repository.ts';
 import type { StoreContext } from '../core/context.ts';
 import { positionAt } from '../core/reach.ts';
 import { readAhead } from '../core/read-ahead.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { creditsIn } from '../credit/in-period.ts';
 import type { CreditRepository } from '../credit/repository.ts';
 import { holdingId } from '../entitlement/book.ts';
@@ -193,7 +193,7 @@ const signedAt = async (
   changes: readonly ChangeRecord[],
 ): Promise<Map<string, number>> => {
   const upgrades = changes.flatMap(({ no, source, approval }) =>
-    source?.type === 'upgrade' && approval !== undefined ? [{ no, key: approvalKey(tenant, approval) }] : [],
+    source?.type === 'upgrade' && approval !== undefined ? [{ no, key: tenantKey(tenant, approval) }] : [],
   );
   const keys = [...new Set(upgrades.map(({ key }) => key))];
   const found = await rows.approvals.find({ _id: { $in: keys } }).toArray();

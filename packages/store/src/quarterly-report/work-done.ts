@@ -3,8 +3,8 @@ import type { TicketFact } from '@perennial/domain/quarterly-report/rules';
 import { resolvedAt } from '@perennial/domain/quarterly-report/ticket-fact';
 import type { Titles, WorkDone, WorkTicket } from '@perennial/domain/work-done/rules';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { type OfContract, unmeasuredTickets } from '../opening/tickets.ts';
-import { ticketKey } from '../ticket/row.ts';
 
 /** A ticket that was imported open is among both kinds, and counts once, from the time of its report. */
 export const workTickets = async (
@@ -36,7 +36,7 @@ export const titlesOf = async (
   tenant: string,
   work: WorkDone | undefined,
 ): Promise<Titles> => {
-  const $in = (work?.items ?? []).flatMap((item) => ('ticket' in item ? ticketKey(tenant, item.ticket) : []));
+  const $in = (work?.items ?? []).flatMap((item) => ('ticket' in item ? tenantKey(tenant, item.ticket) : []));
   const titles: Record<string, string> = {};
   if ($in.length === 0) return titles;
   const filter = { _id: { $in }, 'record.refiledAs': { $exists: false } };

@@ -4,10 +4,10 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import type { mongo } from 'mongoose';
 import { startOf } from '../contract/effective.ts';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import type { HoldingRow } from '../entitlement/holding-row.ts';
 import { stateOf, subjectOf, unitsOf } from '../entitlement/ledger.ts';
-import { ticketKey } from '../ticket/row.ts';
 import { upgradedAt } from '../upgrade/settle.ts';
 
 export type WorkTimes = {
@@ -89,7 +89,7 @@ export const timesOf = async (
   session: Session,
   held: HoldingRow[],
 ): Promise<Map<string, WorkTimes>> => {
-  const ids = held.map(({ tenant, ticket }) => ticketKey(tenant, ticket));
+  const ids = held.map(({ tenant, ticket }) => tenantKey(tenant, ticket));
   const ofTicket = {
     openedAt: '$record.openedAt',
     endedAt: { $ifNull: ['$record.milestones.closedAt', '$record.milestones.cancelledAt'] },

@@ -6,7 +6,7 @@ import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
 import type { HoldingRow } from '../entitlement/holding-row.ts';
 import { subjectOf, withHistory } from '../entitlement/ledger.ts';
-import { amountOf, billed, type Dealt, deferralOf, keyOf, type Placed, redeal } from './redeal.ts';
+import { amountOf, billed, type Dealt, deferralOf, type Placed, redeal, unitId } from './redeal.ts';
 
 export type ContractLine = RecalculationLine & { contract: string };
 
@@ -24,7 +24,7 @@ const lineOf = ({ old, row }: Dealt, needsSignature: boolean): ContractLine => (
 /** Extra units were approved for the last work of a period, and so they follow that work. */
 const grantsByCounter = (placed: readonly Placed[], old: Map<string, Grant[]>): Map<string, Grant[]> => {
   const grants = new Map<string, Grant[]>();
-  for (const [key, members] of Map.groupBy(placed, ({ row }) => keyOf(row))) {
+  for (const [key, members] of Map.groupBy(placed, ({ row }) => unitId(row))) {
     const { use } = members.reduce((a, b) => (b.row.at >= a.row.at ? b : a));
     grants.set(use.key, [...(grants.get(use.key) ?? []), ...(old.get(key) ?? [])]);
   }
@@ -39,7 +39,7 @@ export const recountOverage = async (
   placed: readonly Placed[],
 ): Promise<ContractLine[] | undefined> => {
   const changed = new Set(
-    placed.flatMap(({ row, use }) => (keyOf(row) === use.key ? [] : [keyOf(row), use.key])),
+    placed.flatMap(({ row, use }) => (unitId(row) === use.key ? [] : [unitId(row), use.key])),
   );
   if (changed.size === 0) return undefined;
   const affected = placed.filter(({ use }) => changed.has(use.key));
@@ -96,7 +96,7 @@ export const billDeferred = async (
   row: HoldingRow,
   at: number,
 ): Promise<void> => {
-  const _id = `${row.tenant}/${keyOf(row)}`;
+  const _id = `${row.tenant}/${unitId(row)}`;
   const { counter } = (await rows.entitlements.findOne({ _id }, { session })) ?? {};
   const deferral = counter?.grants?.find(({ approval }) => approval === deferralOf(row));
   if (!counter || !deferral) return;

@@ -20,7 +20,7 @@ import { recapCredits } from './credits.ts';
 import { dated, timesOf } from './date-holdings.ts';
 import { type ContractLine, recountOverage, replaceHoldings } from './overage.ts';
 import { place } from './place.ts';
-import { keyOf, moved, type Placed } from './redeal.ts';
+import { moved, type Placed, unitId } from './redeal.ts';
 
 type CustomerScope = Scope & { customer: string };
 
@@ -101,7 +101,7 @@ export const recountCustomer = async (
         contract,
         histories,
       );
-      const row = isCounted(placed.use) || placed.use.key === keyOf(stored) ? placed.row : moved(placed);
+      const row = isCounted(placed.use) || placed.use.key === unitId(stored) ? placed.row : moved(placed);
       if (row !== stored) changed.push(row);
     }
     await replaceHoldings(rows, session, changed);

@@ -14,7 +14,7 @@ export type Placed = { row: HoldingRow; contract: Contract; use: Use };
 
 export type Dealt = { old: HoldingRow; row: HoldingRow };
 
-export const keyOf = ({ holding, unit }: HoldingRow): string => `${holding.counter}/${unit}`;
+export const unitId = ({ holding, unit }: HoldingRow): string => `${holding.counter}/${unit}`;
 
 export const amountOf = ({ unit, holding, rate }: HoldingRow): number => priceOf(unit, holding.billed, rate);
 

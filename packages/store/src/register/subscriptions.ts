@@ -7,7 +7,7 @@ const withChoice = (entry: unknown, subscribed: unknown): unknown =>
     ? { ...entry, subscribed }
     : entry;
 
-const keyOf = (contact: unknown): string =>
+const contactKey = (contact: unknown): string =>
   String(memberOf(contact, 'email') ?? memberOf(contact, 'name')).toLowerCase();
 
 /** People choose for themselves, so a row that says nothing of a subscription keeps the stored one. */
@@ -18,7 +18,7 @@ export const keepSubscriptions = (register: RegisterName, row: unknown, old: unk
       : row;
   if (!isObject(row) || !Array.isArray(row.contacts)) return row;
   const choices = new Map(
-    itemsOf(memberOf(old, 'contacts')).map((one) => [keyOf(one), memberOf(one, 'subscribed')]),
+    itemsOf(memberOf(old, 'contacts')).map((one) => [contactKey(one), memberOf(one, 'subscribed')]),
   );
-  return { ...row, contacts: row.contacts.map((one) => withChoice(one, choices.get(keyOf(one)))) };
+  return { ...row, contacts: row.contacts.map((one) => withChoice(one, choices.get(contactKey(one)))) };
 };

@@ -9,7 +9,7 @@ import type { StoreContext } from '../core/context.ts';
 import { hashParts, readPart, writePart } from '../core/file-parts.ts';
 import type { ArtefactUpload } from './port.ts';
 
-const keyOf = (tenant: string, sha256: string): string => `${tenant}/artefact/${sha256}`;
+const artefactKey = (tenant: string, sha256: string): string => `${tenant}/artefact/${sha256}`;
 
 export const artefactRepository = ({ rows, transact, now }: StoreContext) => {
   const upload = async (tenant: string, sha256: string): Promise<ArtefactUpload> =>
@@ -20,7 +20,7 @@ export const artefactRepository = ({ rows, transact, now }: StoreContext) => {
   return {
     upload,
     part: (tenant: string, sha256: string, offset: number): Promise<Buffer | undefined> =>
-      readPart(rows, keyOf(tenant, sha256), offset),
+      readPart(rows, artefactKey(tenant, sha256), offset),
     /** @throws DomainError `request.invalid` for a part out of order, or a file with another hash. */
     async putPart(
       scope: Scope,
@@ -32,7 +32,7 @@ export const artefactRepository = ({ rows, transact, now }: StoreContext) => {
       const _id = `${tenant}/${sha256}`;
       const before = await upload(tenant, sha256);
       if (before.complete) return before;
-      const file = { key: keyOf(tenant, sha256), bytes, received: before.received };
+      const file = { key: artefactKey(tenant, sha256), bytes, received: before.received };
       await writePart(rows, file, offset, data);
       const received = offset + data.length;
       const next = { received, complete: received === bytes };

@@ -20,7 +20,7 @@ import type { Session } from '../core/transaction.ts';
 import { changesOf } from '../register/changes-of.ts';
 import type { ReleaseRow } from './row.ts';
 
-export const keyOf = (tenant: string, ref: ReleaseRef): string => `${tenant}/${releaseId(ref)}`;
+export const releaseKey = (tenant: string, ref: ReleaseRef): string => `${tenant}/${releaseId(ref)}`;
 
 const isShown = ({ customer }: Scope, { state }: Release): boolean =>
   customer === undefined || state !== 'draft';
@@ -54,7 +54,7 @@ export const releaseRepository = (context: StoreContext) => {
   ): Promise<void> => {
     const { tenant } = scope;
     const rev = (old?.rev ?? 0) + 1;
-    const _id = keyOf(tenant, release);
+    const _id = releaseKey(tenant, release);
     const row: ReleaseRow = { _id, tenant, product: release.product, state: release.state, rev, release };
     if (old) await rows.releases.replaceOne({ _id }, row, { session });
     else await rows.releases.insertOne(row, { session });
@@ -91,7 +91,7 @@ export const releaseRepository = (context: StoreContext) => {
       reason: string | undefined,
     ): Promise<{ outcome: 'created' | 'updated' | 'unchanged'; release: Release }> =>
       transact(async (session) => {
-        const old = await rows.releases.findOne({ _id: keyOf(scope.tenant, release) }, { session });
+        const old = await rows.releases.findOne({ _id: releaseKey(scope.tenant, release) }, { session });
         if (old && canonicalize(old.release) === canonicalize(release))
           return { outcome: 'unchanged', release };
         if (old && old.state !== 'draft') await requireCorrectable(session, old, release, reason);
@@ -116,7 +116,7 @@ export const releaseRepository = (context: StoreContext) => {
       }),
     /** Customers are shown no drafts, and no `fixes`. */
     async get(scope: Scope, ref: ReleaseRef): Promise<Release | undefined> {
-      const found = await rows.releases.findOne({ _id: keyOf(scope.tenant, ref) });
+      const found = await rows.releases.findOne({ _id: releaseKey(scope.tenant, ref) });
       return found && isShown(scope, found.release) ? shownTo(scope, found.release) : undefined;
     },
     /** By product, the newest version first. */
@@ -140,7 +140,7 @@ export const releaseRepository = (context: StoreContext) => {
     /** No upgrade to it begins any more. Undefined where there is no such release. @throws DomainError `register.conflict` for a draft */
     withdraw: (scope: Scope, ref: ReleaseRef, reason: string): Promise<Release | undefined> =>
       transact(async (session) => {
-        const old = await rows.releases.findOne({ _id: keyOf(scope.tenant, ref) }, { session });
+        const old = await rows.releases.findOne({ _id: releaseKey(scope.tenant, ref) }, { session });
         if (!old) return undefined;
         if (old.state === 'withdrawn') return old.release;
         if (old.state === 'draft')

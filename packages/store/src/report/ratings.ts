@@ -6,8 +6,8 @@ import { type TicketHappening, ticketFact } from '@perennial/domain/quarterly-re
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Rating } from '@perennial/domain/ticket/satisfaction';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { notRefiled } from '../ticket/readers.ts';
-import { ticketKey } from '../ticket/row.ts';
 
 type Owner = { tenant: string; customer?: string };
 
@@ -36,7 +36,7 @@ const ofTickets = async (rows: Collections, owner: Owner, { from, to }: Period):
     .toArray();
   const streams = Map.groupBy(found, ({ no }) => no);
   const filter = {
-    '_id': { $in: numbers.map((no) => ticketKey(tenant, no)) },
+    '_id': { $in: numbers.map((no) => tenantKey(tenant, no)) },
     'record.run': { $exists: false },
     'record.uncovered': { $exists: false },
     ...notRefiled,

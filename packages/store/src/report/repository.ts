@@ -9,9 +9,9 @@ import type { Level, TicketStateName } from '@perennial/domain/ticket/rules';
 import type { Rating } from '@perennial/domain/ticket/satisfaction';
 import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { ticketNo } from '../ticket/number.ts';
 import { notRefiled } from '../ticket/readers.ts';
-import { ticketKey } from '../ticket/row.ts';
 import { dueCounts } from './due.ts';
 import type { DueCount, DueRange, FigureRange, StoryRange, TicketStory } from './port.ts';
 import { countsOf, promisedBy, queryOf } from './promises.ts';
@@ -76,7 +76,7 @@ export const reportRepository = ({ rows }: StoreContext) => ({
     const query = queryOf(scope, range);
     if (!query) return [];
     const found = await promisedBy(rows, query);
-    const ids = [...found.keys()].map((number) => ticketKey(scope.tenant, ticketNo(number)));
+    const ids = [...found.keys()].map((number) => tenantKey(scope.tenant, ticketNo(number)));
     const figures: ClockFigure[] = [];
     for (let i = 0; i < ids.length; i += together)
       figures.push(...(await toldOf(rows, ids.slice(i, i + together))).flatMap(figuresOf));

@@ -9,9 +9,9 @@ import { equal, placesOf } from '../archive-index/find.ts';
 import { pageSize } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { ticketNo } from '../ticket/number.ts';
 import { staffOnlyTickets } from '../ticket/readers.ts';
-import { ticketKey } from '../ticket/row.ts';
 import type { StoryRange, TicketStory } from './port.ts';
 
 /** What reports are made of: whole records are more than anybody waits for. */
@@ -94,7 +94,7 @@ export async function* storyBatches<More extends keyof TicketRecord = never>(
   const uncounted = await staffOnlyTickets(rows, scope.tenant);
   const read = async (first: number) => {
     const _id = {
-      $in: numbers.slice(first, first + together).map((number) => ticketKey(scope.tenant, ticketNo(number))),
+      $in: numbers.slice(first, first + together).map((number) => tenantKey(scope.tenant, ticketNo(number))),
     };
     const stories = new Map<number, TicketStory & Pick<TicketRecord, More>>();
     // In this order, so that a ticket that is archived meanwhile is found.

@@ -7,11 +7,12 @@ import { contractKey, newestContract, writeContract } from '../contract/write.ts
 import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import { holidayKey, writeHolidays } from '../holiday/write.ts';
 import { scheduleJob } from '../job/write.ts';
 import type { Amendment, NewRun, RunHead } from './port.ts';
-import { itemRows, runKey } from './row.ts';
+import { itemRows } from './row.ts';
 
 /** Whether one of the versions is there already: another change came first. */
 const isOutpaced = async (
@@ -49,7 +50,7 @@ const writeRun = async (
   await rows.runs.insertOne(
     {
       ...head,
-      _id: runKey(tenant, id),
+      _id: tenantKey(tenant, id),
       subjects: [...new Set([source, ...contracts.map((c) => `contract/${c.id}`)])],
       state: 'queued',
       dueAt: effectiveFrom,

@@ -4,9 +4,10 @@ import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { failRow, leaseRows } from '../core/queue.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { removeJob, setJobDue } from '../job/write.ts';
 import type { ClockMove, RunHead, RunJob, RunTarget, RunTask } from './port.ts';
-import { headOf, itemRows, type RunItemRow, type RunRow, runKey } from './row.ts';
+import { headOf, itemRows, type RunItemRow, type RunRow } from './row.ts';
 
 export const runProgress = (store: StoreContext) => {
   const { rows, transact, now } = store;
@@ -27,7 +28,7 @@ export const runProgress = (store: StoreContext) => {
     };
   };
   const updateRun = async ({ tenant, id }: RunHead, set: Partial<RunRow>): Promise<void> => {
-    await rows.runs.updateOne({ _id: runKey(tenant, id) }, { $set: set });
+    await rows.runs.updateOne({ _id: tenantKey(tenant, id) }, { $set: set });
   };
   return {
     /** The tenant's runs that have taken effect and have not listed their tickets yet. */
@@ -39,14 +40,14 @@ export const runProgress = (store: StoreContext) => {
     },
     /** Undefined if the run is absent or done. */
     async pending(tenant: string, id: string): Promise<RunJob | undefined> {
-      const row = await rows.runs.findOne({ _id: runKey(tenant, id), state: 'queued' });
+      const row = await rows.runs.findOne({ _id: tenantKey(tenant, id), state: 'queued' });
       return row ? jobOf(row) : undefined;
     },
     /** Adds a round of items in place of those that were only planned. The first round starts the run. */
     addRound: (run: RunHead, round: number, targets: RunTarget[], lookAgainAt: number): Promise<void> =>
       transact(async (session) => {
         const { tenant, id } = run;
-        const _id = runKey(tenant, id);
+        const _id = tenantKey(tenant, id);
         const row = await rows.runs.findOne({ _id }, { session });
         // Somebody else's turn came first, or its answer got lost.
         if (!row || row.round >= round) return;
@@ -64,7 +65,7 @@ export const runProgress = (store: StoreContext) => {
     end: (run: RunHead): Promise<void> =>
       transact(async (session) => {
         const { tenant, id, requestId } = run;
-        const _id = runKey(tenant, id);
+        const _id = tenantKey(tenant, id);
         const row = await rows.runs.findOne({ _id }, { session });
         if (!row || row.state === 'done') return;
         const at = now();

@@ -3,11 +3,12 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
 import type { Page } from '../core/page.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { amend } from './amend.ts';
 import { openTickets } from './open-tickets.ts';
 import type { Run, RunItem } from './port.ts';
 import { runProgress } from './progress.ts';
-import { headOf, type RunItemRow, type RunRow, runKey } from './row.ts';
+import { headOf, type RunItemRow, type RunRow } from './row.ts';
 
 const itemOf = ({ ticket, customer, contract, clocks, state, error, note }: RunItemRow): RunItem => ({
   ticket,
@@ -57,7 +58,7 @@ export const runRepository = (store: StoreContext) => {
     openTickets: openTickets(store),
     /** Undefined when absent or when it concerns none of the customer's contracts. */
     async get(scope: Scope, id: string): Promise<Run | undefined> {
-      const row = await rows.runs.findOne({ _id: runKey(scope.tenant, id) });
+      const row = await rows.runs.findOne({ _id: tenantKey(scope.tenant, id) });
       return row && isVisible(scope, row) ? countOf(scope, row) : undefined;
     },
     /** The last run of a contract or calendar, by `contract/{id}` or `calendar/{id}`. */

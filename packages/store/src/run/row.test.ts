@@ -1,7 +1,8 @@
 import { systemActor } from '@perennial/domain/scope/rules';
 import { expect, test } from 'vitest';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { RunHead, RunTarget } from './port.ts';
-import { headOf, itemRows, runKey } from './row.ts';
+import { headOf, itemRows } from './row.ts';
 
 const target = (ticket: string): RunTarget => ({
   ticket,
@@ -47,7 +48,7 @@ test('a run without its queue is what was stored', () => {
     effectiveFrom: 2,
     startedAt: 3,
   };
-  const _id = runKey('north', 'run-1');
+  const _id = tenantKey('north', 'run-1');
   const queue = { state: 'queued', dueAt: 2, attempts: 0, error: 'away', round: 1 } as const;
   expect(_id).toBe('north/run-1');
   expect(headOf({ ...head, ...queue, _id, subjects: ['calendar/office'] })).toEqual(head);

@@ -1,3 +1,4 @@
+import { tenantKey } from '../core/tenant-key.ts';
 import type { RunHead, RunTarget } from './port.ts';
 
 export type RunRow = RunHead & {
@@ -26,8 +27,6 @@ export type RunItemRow = RunTarget & {
   note?: string;
 };
 
-export const runKey = (tenant: string, run: string): string => `${tenant}/${run}`;
-
 export const headOf = (row: RunRow): RunHead => {
   const { _id, subjects, state, dueAt, attempts, error, round, ...head } = row;
   return head;
@@ -41,7 +40,7 @@ export const itemRows = (
   { round, state, at }: { round: number; state: 'planned' | 'queued'; at: number },
 ): RunItemRow[] =>
   targets.map((target, i) => ({
-    _id: `${runKey(tenant, run)}/${target.ticket}/${round}`,
+    _id: `${tenantKey(tenant, run)}/${target.ticket}/${round}`,
     tenant,
     run,
     ...target,

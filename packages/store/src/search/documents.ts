@@ -11,7 +11,8 @@ import {
   searchedFields,
 } from '@perennial/domain/search/ticket-text';
 import type { Collections } from '../core/collections.ts';
-import { type TicketRow, ticketKey } from '../ticket/row.ts';
+import { tenantKey } from '../core/tenant-key.ts';
+import { type TicketRow } from '../ticket/row.ts';
 import { foldedText } from './folded-text.ts';
 import { learnedFrom } from './lessons.ts';
 import type { DocumentRef } from './row.ts';
@@ -38,7 +39,7 @@ export type SearchDocument = DocumentRef &
 /** Of a longer ticket, the newest messages are searched. The limit applies to public and internal text separately. */
 export const maxDocumentLength = 300_000;
 
-export const keyOf = ({ kind, no }: DocumentRef): string => `${kind.charAt(0)}${no}`;
+export const documentKey = ({ kind, no }: DocumentRef): string => `${kind.charAt(0)}${no}`;
 export const refOf = (key: string): DocumentRef => ({
   kind: key.startsWith('t') ? 'ticket' : 'article',
   no: key.slice(1),
@@ -76,7 +77,7 @@ const readTickets = async (
   budget: number,
 ): Promise<[string, SearchDocument | undefined][]> => {
   if (numbers.length === 0) return [];
-  const ids = numbers.map((no) => ticketKey(tenant, no));
+  const ids = numbers.map((no) => tenantKey(tenant, no));
   const read = (from: Collections['tickets'], wanted: string[]): Promise<Projected[]> =>
     from
       .find({ _id: { $in: wanted } })
@@ -151,7 +152,7 @@ const readTickets = async (
     if (text !== '') documents.get(no)?.document.passages.push({ text, internal: true });
   }
   return [...documents].map(([no, { document }]) => [
-    keyOf(document),
+    documentKey(document),
     no > unreadFrom ? document : undefined,
   ]);
 };
@@ -204,17 +205,17 @@ export const readDocuments = async (
   refs: readonly DocumentRef[],
   budget = Number.POSITIVE_INFINITY,
 ): Promise<SearchDocument[]> => {
-  const unique = [...new Map(refs.map((ref) => [keyOf(ref), ref])).values()];
+  const unique = [...new Map(refs.map((ref) => [documentKey(ref), ref])).values()];
   const numbers = (kind: DocumentRef['kind']): string[] =>
     unique.filter((ref) => ref.kind === kind).map(({ no }) => no);
   const [tickets, articles] = await Promise.all([
     readTickets(rows, tenant, numbers('ticket'), budget),
     readArticles(rows, tenant, numbers('article')),
   ]);
-  const byKey = new Map([...tickets, ...articles.map((article) => [keyOf(article), article] as const)]);
+  const byKey = new Map([...tickets, ...articles.map((article) => [documentKey(article), article] as const)]);
   let length = 0;
   return unique.flatMap((ref) => {
-    const document = byKey.has(keyOf(ref)) ? byKey.get(keyOf(ref)) : removed(ref);
+    const document = byKey.has(documentKey(ref)) ? byKey.get(documentKey(ref)) : removed(ref);
     if (!document || length > budget) return [];
     for (const { text } of document.passages) length += text.length;
     return [document];

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import type { StoreContext } from '../core/context.ts';
 import { counterOf, newestNumbers, ticketNo } from '../ticket/number.ts';
-import { keyOf, readDocuments } from './documents.ts';
+import { documentKey, readDocuments } from './documents.ts';
 import { learnFrom } from './lessons.ts';
 import { mergeSegments, type Run, runToMerge, type Writer } from './merge.ts';
 import { markIndexed, pendingChanges, pendingTenants } from './pending.ts';
@@ -75,7 +75,7 @@ export const indexer = ({ rows, transact }: StoreContext, stored: SegmentRows): 
     };
     return {
       segments: [...segments, added],
-      postponed: refs.filter((ref) => positionIn(table, keyOf(ref)) === undefined),
+      postponed: refs.filter((ref) => positionIn(table, documentKey(ref)) === undefined),
     };
   };
 

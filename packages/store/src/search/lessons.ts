@@ -4,8 +4,9 @@
  */
 import { findPersonalDetails } from '@perennial/domain/article/personal-details';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
-import { type TicketRow, ticketKey } from '../ticket/row.ts';
+import { type TicketRow } from '../ticket/row.ts';
 
 const maxLessons = 20;
 /** The start of a description says what it is about. A signature comes later. */
@@ -58,7 +59,7 @@ export const learnedFrom = async (
   numbers: string[],
 ): Promise<Map<string, string>> => {
   if (numbers.length === 0) return new Map();
-  const filter = { _id: { $in: numbers.map((no) => ticketKey(tenant, no)) } };
+  const filter = { _id: { $in: numbers.map((no) => tenantKey(tenant, no)) } };
   const read = (from: Collections['tickets']): Promise<TicketRow[]> =>
     from.find(filter, { projection }).toArray();
   const tickets = [...(await read(rows.tickets)), ...(await read(rows.archive))];

@@ -6,7 +6,7 @@ import { synonymsIn } from '@perennial/domain/search/synonyms';
 import retry from 'p-retry';
 import type { Collections } from '../core/collections.ts';
 import { hiddenFrom } from '../ticket/readers.ts';
-import { keyOf, readDocuments, refOf } from './documents.ts';
+import { documentKey, readDocuments, refOf } from './documents.ts';
 import { pendingChanges } from './pending.ts';
 import type { SearchHit, SearchQuery } from './port.ts';
 import { bucketOf, hashOf } from './postings.ts';
@@ -51,9 +51,12 @@ export const searchQuery = (rows: Collections, stored: SegmentRows) => {
     const tables = [...(await stored.tables(tenant, segments)), unindexed.table];
     const outdated = outdatedIn(tables);
     const { exclude } = query;
-    const excluded = [...unreadable].map((no) => keyOf({ kind: 'ticket', no }));
+    const excluded = [...unreadable].map((no) => documentKey({ kind: 'ticket', no }));
     if (exclude !== undefined)
-      excluded.push(keyOf({ kind: 'ticket', no: exclude }), keyOf({ kind: 'article', no: exclude }));
+      excluded.push(
+        documentKey({ kind: 'ticket', no: exclude }),
+        documentKey({ kind: 'article', no: exclude }),
+      );
     const visible = tables
       .map((table, i) => {
         const hidden = [...(outdated[i] ?? []), ...excluded.flatMap((key) => positionIn(table, key) ?? [])];

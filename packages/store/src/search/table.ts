@@ -1,7 +1,7 @@
 /** A segment's documents, in columns. A posting refers to a document by its position. */
 import { simplify } from '@perennial/domain/search/simplify';
 import { forEachTerm, numberTerm } from '@perennial/domain/search/terms';
-import { type Access, keyOf, type SearchDocument } from './documents.ts';
+import { type Access, documentKey, type SearchDocument } from './documents.ts';
 import { hashOf, maxFrequency, occurrenceList } from './postings.ts';
 
 export type Table = {
@@ -22,7 +22,7 @@ export const invert = (
   only?: ReadonlySet<number>,
 ): { table: Table; buckets: Buffer[] } => {
   const table: Table = {
-    keys: documents.map(keyOf),
+    keys: documents.map(documentKey),
     states: documents.map(({ state }) => state),
     customers: documents.map(({ customer }) => customer),
     openedAt: documents.map(({ openedAt }) => openedAt),

@@ -43,7 +43,7 @@ export const keyRing = (
   const known = new Map<string, DataKey>();
   const newest = new Map<string, { key: DataKey; at: number }>();
   const wrapped = () => masterKeyNeeded(wrapper);
-  const keyOf = (row: Rows['dataKeys']): DataKey => {
+  const unwrapKey = (row: Rows['dataKeys']): DataKey => {
     const { _id: id, tenant } = row;
     const key = known.get(id) ?? { id, tenant, bytes: wrapped().unwrap(dataKeyBinding(row), row.wrapped) };
     if (!known.has(id)) copies.keep(row);
@@ -114,9 +114,9 @@ export const keyRing = (
   const newestOf = async (tenant: string): Promise<DataKey> => {
     await recoverLost(tenant);
     const found = last(await numbers(tenant));
-    if (found) return keyOf(found);
+    if (found) return unwrapKey(found);
     const scope: Scope = { tenant, actor: systemActor, requestId: 'first-key' };
-    return keyOf(
+    return unwrapKey(
       await transact(async (session) => last(await numbers(tenant, session)) ?? add(session, scope, 1)),
     );
   };
@@ -141,7 +141,7 @@ export const keyRing = (
     async preload(): Promise<void> {
       for (const row of await rows.dataKeys.find({}).sort({ tenant: 1, number: 1 }).toArray())
         try {
-          newest.set(row.tenant, { key: keyOf(row), at: now() });
+          newest.set(row.tenant, { key: unwrapKey(row), at: now() });
         } catch {
           // One that does not fit the master key is told of when a payload needs it, and stops that one alone.
         }
@@ -161,7 +161,7 @@ export const keyRing = (
       known.get(id) ??
       rows.dataKeys.findOne({ _id: id }).then((stored) => {
         const row = stored ?? copies.all().find((one) => one._id === id && opens(one));
-        return row && keyOf(row);
+        return row && unwrapKey(row);
       }, refuse),
     /** New payloads are written with a new key from now on: here at once, in other processes within a minute. */
     async rotate(scope: Scope, reason: string): Promise<{ id: string }> {
@@ -170,7 +170,7 @@ export const keyRing = (
         const number = last(await numbers(scope.tenant, session))?.number ?? 0;
         return add(session, scope, number + 1, reason);
       });
-      const key = keyOf(row);
+      const key = unwrapKey(row);
       newest.set(scope.tenant, { key, at: now() });
       return { id: key.id };
     },

@@ -6,6 +6,7 @@ import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Rows } from '../core/rows.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import { masterKeyNeeded } from './key-ring.ts';
 import type { NamedSecret } from './port.ts';
@@ -14,7 +15,6 @@ import type { Binding, Wrapper } from './wrap.ts';
 type Row = Rows['secrets'];
 type Action = 'secret.created' | 'secret.replaced' | 'secret.deleted';
 
-const idOf = (tenant: string, name: string): string => `${tenant}/${name}`;
 const bindingOf = ({ tenant, name: id }: Pick<Row, 'tenant' | 'name'>): Binding => ({
   purpose: 'secret',
   tenant,
@@ -55,7 +55,7 @@ export const secretRepository = ({ rows, transact, now }: StoreContext, wrapper:
     ): Promise<NamedSecret> =>
       transact(async (session) => {
         const { tenant, actor } = scope;
-        const _id = idOf(tenant, name);
+        const _id = tenantKey(tenant, name);
         const before = await rows.secrets.findOne({ _id }, { session });
         if (before) requireReason(reason, msg('reason.secretExists', { name }));
         const wrapped = masterKeyNeeded(wrapper).wrap(bindingOf({ tenant, name }), Buffer.from(value));
@@ -71,7 +71,7 @@ export const secretRepository = ({ rows, transact, now }: StoreContext, wrapper:
     /** What was there; undefined when there was nothing. */
     remove: (scope: Scope, name: string, reason: string): Promise<NamedSecret | undefined> =>
       transact(async (session) => {
-        const _id = idOf(scope.tenant, name);
+        const _id = tenantKey(scope.tenant, name);
         const row = await rows.secrets.findOne({ _id }, { session });
         if (row?.tenant !== scope.tenant) return undefined;
         await rows.secrets.deleteOne({ _id }, { session });
@@ -80,7 +80,7 @@ export const secretRepository = ({ rows, transact, now }: StoreContext, wrapper:
       }),
     /** The value, for the process that uses it; no service may answer it. @throws Error when it does not fit the master key. */
     read: async (tenant: string, name: string): Promise<string | undefined> => {
-      const row = await rows.secrets.findOne({ _id: idOf(tenant, name) });
+      const row = await rows.secrets.findOne({ _id: tenantKey(tenant, name) });
       if (row?.tenant !== tenant) return undefined;
       return Buffer.from(masterKeyNeeded(wrapper).unwrap(bindingOf(row), row.wrapped)).toString();
     },

@@ -5,8 +5,9 @@ import type { Signature } from '@perennial/domain/signature/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { startJob, startJobs } from '../start/row.ts';
-import { type ChallengeRow, keyOf, signingEntry } from './row.ts';
+import { type ChallengeRow, signingEntry } from './row.ts';
 
 /** A clock that was set back makes no old challenge young again. */
 const refusalOf = (
@@ -34,7 +35,7 @@ export const makeSignature =
     transact(async (session) => {
       const { tenant, actor, requestId, customer } = scope;
       const { id, hash, manifest, signedAt } = signature;
-      const _id = keyOf(tenant, hash);
+      const _id = tenantKey(tenant, hash);
       const challenge = await rows.challenges.findOne({ _id }, { session });
       const refused = refusalOf(challenge, signature, actor.id);
       if (refused) {
@@ -48,7 +49,7 @@ export const makeSignature =
         { session },
       );
       await rows.signatures.insertOne(
-        { _id: keyOf(tenant, id), tenant, approval: manifest.approval, person: actor.id, signature },
+        { _id: tenantKey(tenant, id), tenant, approval: manifest.approval, person: actor.id, signature },
         { session },
       );
       await appendAudit(rows, session, [

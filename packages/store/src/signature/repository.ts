@@ -3,9 +3,10 @@ import type { Challenge, Signature } from '@perennial/domain/signature/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { makeSignature } from './make.ts';
 import type { Evidence } from './port.ts';
-import { type ChallengeRow, keyOf, signingEntry } from './row.ts';
+import { type ChallengeRow, signingEntry } from './row.ts';
 
 /** How long a challenge nobody answered is kept, so that a late answer is told what was wrong; ms. */
 const keptMs = 86_400_000;
@@ -24,7 +25,7 @@ export const signatureRepository = (store: StoreContext) => {
       const { tenant, actor } = scope;
       const { hash, manifest, expiresAt } = challenge;
       const row = {
-        _id: keyOf(tenant, hash),
+        _id: tenantKey(tenant, hash),
         tenant,
         person: actor.id,
         challenge,
@@ -46,7 +47,7 @@ export const signatureRepository = (store: StoreContext) => {
       { tenant, actor }: Scope,
       hash: string,
     ): Promise<(Challenge & { usedBy?: string }) | undefined> {
-      const row = await rows.challenges.findOne({ _id: keyOf(tenant, hash) });
+      const row = await rows.challenges.findOne({ _id: tenantKey(tenant, hash) });
       return row && row.person === actor.id ? challengeOf(row) : undefined;
     },
     /** The newest unused challenge for which this person was mailed a code, unless it has expired. */
@@ -78,12 +79,12 @@ export const signatureRepository = (store: StoreContext) => {
       return found.map(({ signature }) => signature);
     },
     async evidence(tenant: string, id: string): Promise<Evidence | undefined> {
-      const row = await rows.signatures.findOne({ _id: keyOf(tenant, id) });
+      const row = await rows.signatures.findOne({ _id: tenantKey(tenant, id) });
       if (!row) return undefined;
       const { signature } = row;
       const [made, challenge] = await Promise.all([
         rows.audit.findOne({ _id: `${tenant}/signature/${id}/1` }),
-        rows.challenges.findOne({ _id: keyOf(tenant, signature.hash) }),
+        rows.challenges.findOne({ _id: tenantKey(tenant, signature.hash) }),
       ]);
       return {
         signature,

@@ -21,8 +21,6 @@ export type SignatureRow = {
   signature: Signature;
 };
 
-export const keyOf = (tenant: string, id: string): string => `${tenant}/${id}`;
-
 /** Challenges and refused attempts of one approval; the approval's own stream is its workflow's. */
 export const signingEntry = (
   scope: Scope,

@@ -16,10 +16,10 @@ import {
 import { insertChange } from '../change/insert.ts';
 import { writeStep } from '../change/write-step.ts';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Flushing } from '../flow/flush.ts';
 import type { StoredText } from '../flow/port.ts';
 import { registerKey } from '../register/references.ts';
-import { upgradeKey } from '../upgrade/row.ts';
 import { siteKey } from './row.ts';
 
 /** Whether these events start work that needs a change record, unless one is open. */
@@ -95,7 +95,7 @@ export const noteChange = async (
 ): Promise<void> => {
   const { tenant, upgrade, site, wave, workflow } = record;
   if (wave === 0 || !isNewest || !missing.some(isFollowed)) return;
-  const run = await rows.upgrades.findOne({ _id: upgradeKey(tenant, upgrade) }, { session });
+  const run = await rows.upgrades.findOne({ _id: tenantKey(tenant, upgrade) }, { session });
   if (!run) return;
   const cause = { tenant, actor: systemActor, requestId: workflow.id };
   const of = siteKey(tenant, upgrade, site);

@@ -1,10 +1,10 @@
 import { addCounts, noSites, type SiteCounts, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import type { Meter } from '../entitlement/meter.ts';
 import type { Flushing } from '../flow/flush.ts';
-import { upgradeKey } from '../upgrade/row.ts';
 import { settleUpgrade } from '../upgrade/settle.ts';
 import { positionOf } from './row.ts';
 
@@ -46,7 +46,7 @@ export const noteCounts = async (
   const { tenant, upgrade, wave, attempt } = record;
   if (attempt === 1 || wave === 0 || !isNewest || !missing.some(({ kind }) => countedEvents.includes(kind)))
     return;
-  const _id = upgradeKey(tenant, upgrade);
+  const _id = tenantKey(tenant, upgrade);
   const run = await rows.upgrades.findOne({ _id }, { session });
   if (run?.record.outcome === undefined) return;
   const next = counted(run.record, wave, await countWave(rows, session, record));

@@ -2,10 +2,10 @@ import { siteRow } from '@perennial/domain/register/site';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { isBackOnOldVersion, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Flushing } from '../flow/flush.ts';
 import { registerKey } from '../register/references.ts';
 import { writeRow } from '../register/write-row.ts';
-import { upgradeKey } from '../upgrade/row.ts';
 
 const actor: Scope['actor'] = systemActor;
 
@@ -30,7 +30,7 @@ export const noteInstalled = async (
   if (version === undefined) return;
   const { tenant, upgrade, site } = record;
   const { session } = flushing;
-  const run = await rows.upgrades.findOne({ _id: upgradeKey(tenant, upgrade) }, { session });
+  const run = await rows.upgrades.findOne({ _id: tenantKey(tenant, upgrade) }, { session });
   const old = await rows.registers.findOne({ _id: registerKey(tenant, 'sites', site) }, { session });
   // Removed meanwhile, so there is nothing to update.
   if (!run || !old) return;

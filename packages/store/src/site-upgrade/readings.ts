@@ -6,16 +6,16 @@ import { packJson, unpackJson } from '../core/packed-json.ts';
 import type { SiteOf } from './port.ts';
 import { siteKey } from './row.ts';
 
-const keyOf = ({ tenant, upgrade, site }: SiteOf, name: string): string =>
+const readingKey = ({ tenant, upgrade, site }: SiteOf, name: string): string =>
   `${siteKey(tenant, upgrade, site)}/${name}`;
 
 export const dataReadings = ({ rows }: StoreContext) => {
   const put = async (of: SiteOf, name: string, value: unknown): Promise<void> => {
     const row = { tenant: of.tenant, gzip: packJson(value) };
-    await rows.dataReadings.replaceOne({ _id: keyOf(of, name) }, row, { upsert: true });
+    await rows.dataReadings.replaceOne({ _id: readingKey(of, name) }, row, { upsert: true });
   };
   const get = async <T>(of: SiteOf, name: string): Promise<T | undefined> => {
-    const row = await rows.dataReadings.findOne({ _id: keyOf(of, name) }, { promoteBuffers: true });
+    const row = await rows.dataReadings.findOne({ _id: readingKey(of, name) }, { promoteBuffers: true });
     return row ? unpackJson(row.gzip) : undefined;
   };
   return {

@@ -5,9 +5,9 @@ import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { refuseOnHold } from '../retention/hold.ts';
 import { queueForIndex } from '../search/queue.ts';
-import { ticketKey } from '../ticket/row.ts';
 import type { ImportContent, ImportedTicketRow, ImportSummary } from './port.ts';
 
 const maxListed = 200;
@@ -100,7 +100,7 @@ export const withdrawals = ({ rows, transact, now }: StoreContext) => ({
       const found = await rows.importedTickets.find(own, { session }).toArray();
       if (found.length === 0) return;
       const closed = found.filter((one) => !one.import?.open).map(({ no }) => no);
-      const history = { _id: { $in: closed.map((no) => ticketKey(tenant, no)) } };
+      const history = { _id: { $in: closed.map((no) => tenantKey(tenant, no)) } };
       const deleted = await rows.archive
         .find(history, { session, projection: { 'record.description': 0 } })
         .toArray();

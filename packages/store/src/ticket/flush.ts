@@ -8,6 +8,7 @@ import { type Heads, headId, readHeads } from '../audit/heads.ts';
 import { batchedWrites, inRounds } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { isOutage } from '../core/outage.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import { type News, takeBreaches } from '../credit/take-breaches.ts';
 import { changesUse, followAll } from '../entitlement/settle.ts';
@@ -21,7 +22,7 @@ import type { FlushCache, LastWrite } from './flush-cache.ts';
 import type { TicketFlush } from './port.ts';
 import { positionAt } from './position.ts';
 import { restamp } from './restamp.ts';
-import { rowOf, type TicketRow, ticketKey } from './row.ts';
+import { rowOf, type TicketRow } from './row.ts';
 import type { TicketDeps } from './ticket-deps.ts';
 import { newEventRowOf } from './write-events.ts';
 
@@ -82,7 +83,7 @@ const writeRows = async ({ rows }: StoreContext, session: Session, changes: Chan
   await indexArchived(rows, session, tickets);
 };
 
-const keyOf = ({ record: { tenant, no } }: TicketFlush): string => ticketKey(tenant, no);
+const flushKey = ({ record: { tenant, no } }: TicketFlush): string => tenantKey(tenant, no);
 
 /** A stream has no gaps, so all numbers up to its head are used. */
 const missingOf = (heads: Heads, flush: TicketFlush) => {
@@ -131,13 +132,13 @@ const readState = async (
   const remembered = flushes.map((flush) => ({ flush, last: memory.take(flush) }));
   const unknown = remembered.flatMap(({ flush, last }) => (last ? [] : [flush]));
   const seen: Map<string, Seen> =
-    unknown.length === 0 ? new Map() : await readSeen(store, session, unknown.map(keyOf));
+    unknown.length === 0 ? new Map() : await readSeen(store, session, unknown.map(flushKey));
   const heads: Heads =
     unknown.length === 0 ? new Map() : await readHeads(store.rows, session, unknown.map(streamOf));
   for (const { flush, last } of remembered) {
     if (!last) continue;
     const { openedAt, customer } = flush.record;
-    seen.set(keyOf(flush), { openedAt, customer, rev: last.rev, seq: last.seq, archived: false });
+    seen.set(flushKey(flush), { openedAt, customer, rev: last.rev, seq: last.seq, archived: false });
     heads.set(headId(streamOf(flush)), { seq: last.seq, hash: last.hash });
   }
   return { seen, heads };
@@ -154,7 +155,7 @@ const writeAll = (
     const { rows, now } = store;
     const { seen, heads } = await readState(store, session, flushes, deps.memory);
     const done = flushes.map((given) => {
-      const old = seen.get(keyOf(given));
+      const old = seen.get(flushKey(given));
       const flush = { ...given, record: withLaterRevision(given.record, old) };
       const row = rowOf(flush.record, positionAt(now()));
       requireSameRecord(flush.workflowId, old, row);

@@ -7,14 +7,15 @@ export type ContractRef = { tenant: string; contract: { id: string; version: num
 /** Loads the referenced contract versions and returns a lookup function. */
 export type KnownContracts = (refs: ContractRef[]) => Promise<(ref: ContractRef) => Contract | undefined>;
 
-const keyOf = ({ tenant, contract: { id, version } }: ContractRef): string => `${tenant}/${id}/${version}`;
+const versionKey = ({ tenant, contract: { id, version } }: ContractRef): string =>
+  `${tenant}/${id}/${version}`;
 
 export const knownContracts = ({ rows }: Pick<StoreContext, 'rows'>): KnownContracts => {
   const versions = cachedById<Contract>(500, async (ids) =>
     (await rows.contracts.find({ _id: { $in: ids } }).toArray()).map((r) => [r._id, r.contract]),
   );
   return async (refs) => {
-    const held = await versions(refs.map(keyOf));
-    return (ref) => held.get(keyOf(ref));
+    const held = await versions(refs.map(versionKey));
+    return (ref) => held.get(versionKey(ref));
   };
 };

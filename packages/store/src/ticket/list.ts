@@ -11,10 +11,11 @@ import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
 import { cachedByVersion } from '../core/lru-cache.ts';
 import { reach } from '../core/reach.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { ticketNo } from './number.ts';
 import type { TicketFilter } from './port.ts';
 import { ofSiteContact, staffOnlyTickets } from './readers.ts';
-import { type TicketRow, ticketKey } from './row.ts';
+import { type TicketRow } from './row.ts';
 
 type Query = {
   tenant: string;
@@ -184,7 +185,7 @@ const recordReader = ({ tickets, archive }: StoreContext['rows']) => {
     return rows.map(({ _id, position, record }) => ({ id: _id, version: position, value: record }));
   });
   return async (tenant: string, found: Found[]): Promise<TicketRecord[]> => {
-    const idOf = (number: number): string => ticketKey(tenant, ticketNo(number));
+    const idOf = (number: number): string => tenantKey(tenant, ticketNo(number));
     const versions = found.flatMap(({ number, position }) =>
       position === undefined ? [] : [{ id: idOf(number), version: position }],
     );

@@ -6,6 +6,7 @@ import { batchedWrites } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
 import { isOutage } from '../core/outage.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { type Reserved, reserveAll } from '../entitlement/reserve.ts';
@@ -18,7 +19,7 @@ import type { KnownContracts } from './known-contracts.ts';
 import type { OpenOutcome, OpenWrite } from './port.ts';
 import { positionAt } from './position.ts';
 import { restamp } from './restamp.ts';
-import { rowOf, type TicketRow, ticketKey } from './row.ts';
+import { rowOf, type TicketRow } from './row.ts';
 import type { TicketDeps } from './ticket-deps.ts';
 import { newEventRowOf } from './write-events.ts';
 
@@ -44,7 +45,7 @@ const answerOf = async (
   first: First,
 ): Promise<OpenOutcome> => {
   if (first.bodyHash !== write.request?.bodyHash) return { kind: 'conflict' };
-  const key = ticketKey(scope.tenant, first.no);
+  const key = tenantKey(scope.tenant, first.no);
   const row =
     (await rows.tickets.findOne({ _id: key }, { session })) ??
     (await rows.archive.findOne({ _id: key }, { session }));
@@ -112,7 +113,7 @@ const insertAll = async (
 type ContractOf = Awaited<ReturnType<KnownContracts>>;
 
 const outcomeOf = ({ refused, granted }: Reserved, { record }: OpenWrite): OpenOutcome => {
-  const key = ticketKey(record.tenant, record.no);
+  const key = tenantKey(record.tenant, record.no);
   const refusal = refused.get(key);
   if (refusal) return { kind: 'refused', ...refusal };
   const entitlement = granted.get(key);
@@ -132,7 +133,7 @@ const causeOf = ({ scope: { actor, requestId }, write }: Opening, now: number) =
 });
 
 const isRefused = ({ refused }: Reserved, { write: { record } }: Opening): boolean =>
-  refused.has(ticketKey(record.tenant, record.no));
+  refused.has(tenantKey(record.tenant, record.no));
 
 const readRequests = async ({ rows }: StoreContext, session: Session, ids: string[]) =>
   ids.length === 0 ? [] : rows.requests.find({ _id: { $in: ids } }, { session }).toArray();

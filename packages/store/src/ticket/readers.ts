@@ -4,7 +4,8 @@ import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import { withdrawalActor } from '@perennial/domain/ticket-import/rules';
 import type { mongo } from 'mongoose';
 import type { Collections } from '../core/collections.ts';
-import { type TicketRow, ticketKey } from './row.ts';
+import { tenantKey } from '../core/tenant-key.ts';
+import { type TicketRow } from './row.ts';
 
 type Filter = mongo.Filter<TicketRow>;
 type Owner = Pick<Scope, 'tenant' | 'customer'>;
@@ -23,7 +24,7 @@ const valuesOf = async (
 ];
 
 const numbered = (tenant: string, numbers: readonly string[]): Filter => ({
-  _id: { $in: numbers.map((no) => ticketKey(tenant, no)) },
+  _id: { $in: numbers.map((no) => tenantKey(tenant, no)) },
 });
 
 /** These tickets, and those that were merged into them at any depth. */

@@ -13,6 +13,7 @@ import { numberCursor } from '../core/cursor.ts';
 import type { Page } from '../core/page.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import { erasedFromFlush } from '../erasure/open-tickets.ts';
 import { withReferenceData } from '../reference/unit.ts';
 import { readSiteContext, type SiteContext, type SiteContextQuery } from '../site/context.ts';
@@ -29,7 +30,7 @@ import type { TicketFlush } from './port.ts';
 import { settled } from './position.ts';
 import { readableAmong, readableBy, staffOnlyTickets } from './readers.ts';
 import { recoverOpening } from './recover-opening.ts';
-import { type TicketRow, ticketKey } from './row.ts';
+import { type TicketRow } from './row.ts';
 import { sameOutage } from './same-outage.ts';
 import type { TicketDeps } from './ticket-deps.ts';
 
@@ -53,7 +54,7 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps) => {
   const visible = async (scope: Scope, row: TicketRow | null | undefined): Promise<TicketRow | undefined> =>
     row && (await isReadable(scope, row.record)) ? row : undefined;
   const find = async (scope: Scope, no: string) => {
-    const _id = ticketKey(scope.tenant, no);
+    const _id = tenantKey(scope.tenant, no);
     const open = await visible(scope, await ticketRow(_id));
     if (open) return { record: open.record, archived: false };
     const old = await visible(scope, await rows.archive.findOne({ _id }));
@@ -84,7 +85,7 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps) => {
       store.rows.tickets.countDocuments({
         level,
         'record.nextDeadline': at,
-        _id: { $lt: ticketKey(tenant, no) },
+        _id: { $lt: tenantKey(tenant, no) },
       }),
     /**
      * Binds a key to one command body for 30 days. Idempotent. Returns whether the key is new.

@@ -1,11 +1,10 @@
 import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { promisesOf } from '../archive-index/promises.ts';
-
-export const ticketKey = (tenant: string, no: string): string => `${tenant}/${no}`;
+import { tenantKey } from '../core/tenant-key.ts';
 
 export const rowOf = (record: TicketRecord, position: number): TicketRow => ({
-  _id: ticketKey(record.tenant, record.no),
+  _id: tenantKey(record.tenant, record.no),
   tenant: record.tenant,
   customer: record.customer,
   site: record.site,

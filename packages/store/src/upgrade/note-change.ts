@@ -10,9 +10,10 @@ import { type CheckedStep, verifiedChecks } from '@perennial/domain/upgrade/site
 import { appendAudit } from '../audit/append.ts';
 import { type Cause, entryOf } from '../audit/entry.ts';
 import { insertChange } from '../change/insert.ts';
-import { type ChangeRow, changeKey, rowOf } from '../change/row.ts';
+import { type ChangeRow, rowOf } from '../change/row.ts';
 import { writeStep } from '../change/write-step.ts';
 import type { Collections } from '../core/collections.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Session } from '../core/transaction.ts';
 import type { Flushing } from '../flow/flush.ts';
 import { changesOf } from '../register/changes-of.ts';
@@ -108,7 +109,7 @@ export const noteUpgrade = async (
 ): Promise<void> => {
   const { tenant, no, change, rev, workflow } = run;
   if (change === undefined || !isNewest || !missing.some(({ kind }) => followed.includes(kind))) return;
-  let row = await rows.changeRecords.findOne({ _id: changeKey(tenant, change) }, { session });
+  let row = await rows.changeRecords.findOne({ _id: tenantKey(tenant, change) }, { session });
   if (!row) return;
   const cause = { tenant, actor: systemActor, requestId: workflow.id };
   if (plan && run.outcome === undefined && row.record.source?.id === no) {

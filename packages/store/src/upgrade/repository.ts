@@ -7,6 +7,7 @@ import { textCursor } from '../core/cursor.ts';
 import type { Page } from '../core/page.ts';
 import { inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { Meter } from '../entitlement/meter.ts';
 import { flushFlow } from '../flow/flush.ts';
 import { openFlow } from '../flow/open.ts';
@@ -25,7 +26,7 @@ import type {
   UpgradeOpeningRow,
   UpgradePlanDraft,
 } from './port.ts';
-import { refOf, rowOf, upgradeKey } from './row.ts';
+import { refOf, rowOf } from './row.ts';
 import { settleUpgrade, workOf } from './settle.ts';
 import { noteWarnings, readWarnings } from './warnings.ts';
 
@@ -50,7 +51,7 @@ export const upgradeRepository = (store: StoreContext, meter: Meter) => {
         kind,
         rowOf,
         collection: rows.upgrades,
-        keyOf: upgradeKey,
+        keyOf: tenantKey,
         also: async (session) => {
           const run = { ...record, atSites: sites };
           await meter.reserve(session, scope, run, await workOf(rows, session, record), customers);
@@ -64,7 +65,7 @@ export const upgradeRepository = (store: StoreContext, meter: Meter) => {
       { no, reason }: { no: string; reason: string },
     ): Promise<StoredUpgradePlan> =>
       transact(async (session) => {
-        const run = await rows.upgrades.findOne({ _id: upgradeKey(scope.tenant, no) }, { session });
+        const run = await rows.upgrades.findOne({ _id: tenantKey(scope.tenant, no) }, { session });
         if (!run) throw new Error(`a plan for ${no}, which is not there`);
         return addPlan(rows, session, kind, scope, plan, { customer: run.customer, no, at: now(), reason });
       }),
@@ -103,7 +104,7 @@ export const upgradeRepository = (store: StoreContext, meter: Meter) => {
     /** Undefined if absent or out of scope. Customers see only upgrades that affect them alone. */
     async get(scope: Scope, no: string): Promise<UpgradeRecord | undefined> {
       const { tenant, customer } = scope;
-      const row = await rows.upgrades.findOne({ _id: upgradeKey(tenant, no) });
+      const row = await rows.upgrades.findOne({ _id: tenantKey(tenant, no) });
       const own = row && (customer === undefined || row.customer === customer);
       return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
     },
@@ -118,7 +119,7 @@ export const upgradeRepository = (store: StoreContext, meter: Meter) => {
         withShared && scope.customer !== undefined
           ? await rows.siteUpgrades.distinct('upgrade', { ...own, wave: { $gt: 0 } })
           : [];
-      const ids = shared.map((no) => upgradeKey(scope.tenant, no));
+      const ids = shared.map((no) => tenantKey(scope.tenant, no));
       const before = textCursor(cursor);
       const { position } = { position: {}, ...inPeriod(scope, 'position', positionAt) };
       return readPage(rows.upgrades, {

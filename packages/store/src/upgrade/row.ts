@@ -1,5 +1,6 @@
 import type { PlanWarnings } from '@perennial/domain/upgrade/check/warnings';
 import { isUpgradeOver, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import { tenantKey } from '../core/tenant-key.ts';
 import type { FlowRef } from '../flow/entries.ts';
 import type { RestoreHold } from '../flow/port.ts';
 
@@ -28,14 +29,12 @@ export type UpgradeWarningsRow = {
   warnings: PlanWarnings;
 };
 
-export const upgradeKey = (tenant: string, no: string): string => `${tenant}/${no}`;
-
 const customerOf = ({ customer }: UpgradeRecord) => (customer === undefined ? {} : { customer });
 
 export const rowOf = (record: UpgradeRecord): UpgradeRow => {
   const { tenant, no, release, state, openedAt, rev, seq } = record;
   return {
-    _id: upgradeKey(tenant, no),
+    _id: tenantKey(tenant, no),
     tenant,
     ...customerOf(record),
     release: `${release.product}@${release.version}`,

@@ -3,7 +3,7 @@ import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
 import { holdingsOfRun, type Meter } from '../entitlement/meter.ts';
-import { keyOf as releaseKey } from '../release/repository.ts';
+import { releaseKey as releaseKey } from '../release/repository.ts';
 
 export const workOf = async (
   rows: Collections,

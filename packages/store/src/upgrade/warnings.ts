@@ -4,7 +4,7 @@ import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
-import { upgradeKey } from './row.ts';
+import { tenantKey } from '../core/tenant-key.ts';
 
 const actor = { id: systemActor.id, kind: systemActor.kind } as const;
 
@@ -13,8 +13,8 @@ export const noteWarnings =
   ({ rows, transact }: StoreContext) =>
   ({ tenant, no }: Pick<UpgradeRecord, 'tenant' | 'no'>, warnings: PlanWarnings): Promise<void> =>
     transact(async (session) => {
-      const run = await rows.upgrades.findOne({ _id: upgradeKey(tenant, no) }, { session });
-      const _id = `${upgradeKey(tenant, no)}/${warnings.planHash}`;
+      const run = await rows.upgrades.findOne({ _id: tenantKey(tenant, no) }, { session });
+      const _id = `${tenantKey(tenant, no)}/${warnings.planHash}`;
       const row = { tenant, no, warnings };
       if (await rows.upgradeWarnings.findOne({ _id }, { session }))
         await rows.upgradeWarnings.replaceOne({ _id }, row, { session });

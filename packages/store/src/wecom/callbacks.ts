@@ -6,7 +6,7 @@ import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import type { KfSync } from './row.ts';
 
-const keyOf = ({ tenant, id }: ChannelRef): string => `${tenant}/${id}`;
+const callbackKey = ({ tenant, id }: ChannelRef): string => `${tenant}/${id}`;
 const answerOf = (signature: string) => ({ _id: hashOf(`wecom ${signature}`) });
 
 export const wecomCallbackRepository = ({ rows, now }: StoreContext) => ({
@@ -27,7 +27,7 @@ export const wecomCallbackRepository = ({ rows, now }: StoreContext) => ({
   /** Makes the account's sync due now. */
   async requestSync({ tenant, id }: ChannelRef, value?: string): Promise<void> {
     await rows.kfSyncs.updateOne(
-      { _id: keyOf({ tenant, id }) },
+      { _id: callbackKey({ tenant, id }) },
       {
         $set: { dueAt: now(), ...(value && { token: { value, at: now() } }) },
         $inc: { requests: 1 },
@@ -40,7 +40,7 @@ export const wecomCallbackRepository = ({ rows, now }: StoreContext) => ({
   async ensureSyncs(refs: readonly ChannelRef[]): Promise<void> {
     for (const { tenant, id } of refs)
       await rows.kfSyncs.updateOne(
-        { _id: keyOf({ tenant, id }) },
+        { _id: callbackKey({ tenant, id }) },
         { $setOnInsert: { tenant, id, dueAt: now(), requests: 0, failures: 0 } },
         { upsert: true },
       );
@@ -48,9 +48,9 @@ export const wecomCallbackRepository = ({ rows, now }: StoreContext) => ({
   dueSyncs: (): Promise<KfSync[]> => rows.kfSyncs.find({ dueAt: { $lte: now() } }).toArray(),
   /** It stays due if a callback has arrived since it was read. */
   async reschedule(sync: KfSync, next: { dueAt: number; failures: number }): Promise<void> {
-    await rows.kfSyncs.updateOne({ _id: keyOf(sync), requests: sync.requests }, { $set: next });
+    await rows.kfSyncs.updateOne({ _id: callbackKey(sync), requests: sync.requests }, { $set: next });
   },
   async removeSync(ref: ChannelRef): Promise<void> {
-    await rows.kfSyncs.deleteOne({ _id: keyOf(ref) });
+    await rows.kfSyncs.deleteOne({ _id: callbackKey(ref) });
   },
 });

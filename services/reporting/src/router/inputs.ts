@@ -2,7 +2,6 @@
 
 import { cuts } from '@perennial/domain/attainment/rules';
 import { periodName } from '@perennial/domain/attainment/schema';
-import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
 import { fieldFilter, requestTypeNumber } from '@perennial/domain/request-type/schema';
 import { clockKinds } from '@perennial/domain/sla/policy/rules';
@@ -10,12 +9,10 @@ import { clockNames, clockStates } from '@perennial/domain/sla/rules';
 import { placeFilter } from '@perennial/domain/ticket/context/schema';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
 import { assigneeFilter, tag } from '@perennial/domain/ticket/schema';
+import { isoInstant } from '@perennial/domain/time/schema';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 
-const instant = z.iso
-  .datetime({ offset: true, ...rule('input.timestamp') })
-  .transform((iso) => Date.parse(iso));
 const cursor = z.string().min(1).max(500);
 const limit = z.int().min(1).max(200).default(50);
 
@@ -61,9 +58,9 @@ export const dueInput = z
   .prefault({});
 
 const range = {
-  from: instant,
+  from: isoInstant,
   /** Not included. */
-  to: instant,
+  to: isoInstant,
   customer: registerId.optional(),
   module: placeFilter.optional(),
   /** Without it every kind, each in rows of its own. */

@@ -20,14 +20,14 @@ export type EvidenceQuery = {
 export type EvidenceRow = ClockFigure & { outcome: Outcome };
 
 /** None of it ever changes, so a page stays where it is while clocks run on. A ticket may have a clock in two kinds. */
-const keyOf = (row: ClockFigure): string =>
+const figureKey = (row: ClockFigure): string =>
   `${String(row.openedAt).padStart(16, '0')}.${row.ticket}.${row.kind}`;
 
 export const evidence = (figures: ClockFigure[], query: EvidenceQuery, now: number): Page<EvidenceRow> => {
   const rounds = new Map<string, number>();
   // The rounds of one clock come oldest first.
   const nextKey = (row: ClockFigure): string => {
-    const key = keyOf(row);
+    const key = figureKey(row);
     const round = rounds.get(key) ?? 0;
     rounds.set(key, round + 1);
     return round === 0 ? key : `${key}.${String(round).padStart(6, '0')}`;

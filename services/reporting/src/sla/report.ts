@@ -11,11 +11,12 @@ import type { ClockKind } from '@perennial/domain/sla/policy/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
 import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
+import { iso } from '@perennial/domain/time/iso';
 import { bookingSpan } from '@perennial/store/contract/effective';
 import type { CreditRecord } from '@perennial/store/credit/port';
 import type { EntitlementUse } from '@perennial/store/entitlement/port';
 import type { TicketStory } from '@perennial/store/report/port';
-import { iso, isoOrNull } from '../views/instant.ts';
+import { isoOrNull } from '../views/instant.ts';
 import { type CreditLine, creditLines } from './credit-lines.ts';
 
 export type SlaBreach = {

@@ -2,7 +2,8 @@ import type { CalendarLookup } from '@perennial/domain/calendar/hours';
 import { clockAt } from '@perennial/domain/sla/clock-at';
 import type { ClockKind } from '@perennial/domain/sla/policy/rules';
 import type { Clock, ClockState } from '@perennial/domain/sla/rules';
-import { iso, isoOrNull } from './instant.ts';
+import { iso } from '@perennial/domain/time/iso';
+import { isoOrNull } from './instant.ts';
 
 /** One clock on a card, as it stands now. Instants ISO-8601, durations ms of counted time. */
 export type ClockChip = {

@@ -8,8 +8,8 @@ import {
   type TicketType,
 } from '@perennial/domain/ticket/rules';
 import { type TicketTurn, turnOf } from '@perennial/domain/ticket/turn/rules';
+import { iso } from '@perennial/domain/time/iso';
 import { type ClockChip, clockChip } from './clock-chip.ts';
-import { iso } from './instant.ts';
 
 /** A ticket in a list, on a board and in a live event. `cardsOf` removes what a customer may not see. */
 export type TicketCard = {

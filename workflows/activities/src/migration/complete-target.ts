@@ -27,7 +27,7 @@ import { evidenceOf } from '@perennial/domain/migration/message';
 import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
 import {
   headOf,
-  keyOf,
+  parseKeyStatement,
   redirected,
   statementsOf,
   unvalidatedBy,
@@ -94,7 +94,7 @@ const explain = async (
   error: DdlRefused,
   { strict, signal }: { strict: boolean; signal: AbortSignal },
 ): Promise<CheckResult | undefined> => {
-  const key = keyOf(statement, run.liveSchema);
+  const key = parseKeyStatement(statement, run.liveSchema);
   if (key === undefined) return refusal(error, idOf(headOf(statement).replaceAll(' ', '-')));
   const id = idOf(key.table, key.name);
   if (!violationCodes.includes(error.code ?? '')) return refusal(error, id);

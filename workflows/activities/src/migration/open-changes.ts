@@ -92,11 +92,15 @@ export const openChanges = async (run: OpenRun): Promise<Following> => {
   const info = await run.sourceInfo();
   const byMethod = Map.groupBy(run.plan.tables, (table) => methodOf(run.plan, table, info));
   const [logged, dated] = [byMethod.get('log') ?? [], byMethod.get('updatedAt') ?? []];
-  const keyOf = ({ key, from }: TablePlan) => key ?? tableNamed(info.tables, from)?.primaryKey ?? [];
-  const byLog = once(logged.flatMap((one) => sourcesOf(one).map((table) => ({ table, key: keyOf(one) }))));
+  const keyColumnsOf = ({ key, from }: TablePlan) => key ?? tableNamed(info.tables, from)?.primaryKey ?? [];
+  const byLog = once(
+    logged.flatMap((one) => sourcesOf(one).map((table) => ({ table, key: keyColumnsOf(one) }))),
+  );
   const byColumn = once(
     dated.flatMap((one) =>
-      one.delta?.by === 'updatedAt' ? [{ table: one.from, key: keyOf(one), column: one.delta.column }] : [],
+      one.delta?.by === 'updatedAt'
+        ? [{ table: one.from, key: keyColumnsOf(one), column: one.delta.column }]
+        : [],
     ),
   );
   // Falls back to triggers if the replication log is unavailable.

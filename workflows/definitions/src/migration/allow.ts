@@ -5,7 +5,7 @@ import type { MigrationCommand } from '@perennial/domain/migration/run/commands/
 import { hasBegunLoad } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationRefusal } from '@perennial/domain/migration/run/refusals/rules';
 import { isLimited } from '@perennial/domain/migration/run/rules';
-import type { Actor } from '@perennial/domain/scope/rules';
+import { isPerson } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/plain';
 import { gateOf } from '../flow/gates.ts';
 import { keepsRows } from './keeps-rows.ts';
@@ -18,8 +18,6 @@ import { isCopying } from './work.ts';
 type WorkflowState = Pick<Whole, 'record' | 'risks'>;
 
 type Of<N extends MigrationCommand['name']> = Extract<MigrationCommand, { name: N }>;
-
-const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
 
 /** The source is frozen or about to be. */
 const isCuttingOver = ({ record: { phase } }: WorkflowState): boolean =>

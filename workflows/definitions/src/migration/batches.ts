@@ -5,7 +5,7 @@
 import { isLimited, type MigrationRecord, type TableRun } from '@perennial/domain/migration/run/rules';
 import type { StepResult } from './activities.ts';
 import type { Draft } from './draft.ts';
-import { keyOf, type Work } from './keys.ts';
+import { stepKey, type Work } from './keys.ts';
 import type { WorkflowState } from './state.ts';
 
 const maxTables = 100;
@@ -49,7 +49,7 @@ export const batchWork = (
   step: 'copyTables' | 'verifyTables',
   tables: readonly [TableRun, ...TableRun[]],
 ): Work => ({
-  key: `${keyOf(state, step, tables[0].name)}/${tables[0].attempt}/${tables.length}`,
+  key: `${stepKey(state, step, tables[0].name)}/${tables[0].attempt}/${tables.length}`,
   step,
   tables: [...tables].sort((a, b) => a.wave - b.wave).map(({ name }) => name),
 });

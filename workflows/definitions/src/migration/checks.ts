@@ -1,6 +1,6 @@
 /** Checks of a whole load: at the end of a rehearsal, before each go/no-go approval, and at the end of a load-only run. */
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
-import { keyOf, type StepName, type Work, workFor } from './keys.ts';
+import { type StepName, stepKey, type Work, workFor } from './keys.ts';
 import { roundsDue } from './rounds.ts';
 import type { WorkflowState } from './state.ts';
 
@@ -15,7 +15,7 @@ const stepsOf = ({ phase, terms }: MigrationRecord): StepName[] => {
 const checksOf = (state: WorkflowState): Work[] =>
   stepsOf(state.record).map((step) =>
     step === 'checkLoad'
-      ? { key: `${keyOf(state, step)}/${state.record.planVersion}`, step }
+      ? { key: `${stepKey(state, step)}/${state.record.planVersion}`, step }
       : workFor(state, step),
   );
 

@@ -6,7 +6,7 @@ import {
   type RollbackStep,
   rollbackSteps,
 } from '@perennial/domain/migration/run/rules';
-import { keyOf, type StepName, type Work, workFor } from './keys.ts';
+import { type StepName, stepKey, type Work, workFor } from './keys.ts';
 import { roundsDue } from './rounds.ts';
 import type { WorkflowState } from './state.ts';
 
@@ -40,7 +40,7 @@ export const hypercareWork = (state: WorkflowState, now: number): Work[] => {
   const { rollback, reverse, finish, delta } = record;
   // Separate keys keep an earlier round's result from being mistaken for a rollback step's.
   const rollbackWork = (name: string, step: StepName): Work[] => [
-    { key: `${keyOf(state, 'rollback')}/${rollback?.seq ?? 0}/${name}`, step },
+    { key: `${stepKey(state, 'rollback')}/${rollback?.seq ?? 0}/${name}`, step },
   ];
   if (rollback?.off) return rollbackWork('off', 'unfreezeTarget');
   if (mayRollBack(record)) {

@@ -7,14 +7,14 @@ export type StepName = keyof MigrationStepActivities;
 /** `tables`: of a batch. */
 export type Work = { key: string; step: StepName; table?: string; tables?: string[] };
 
-export const keyOf = ({ epoch, record }: WorkflowState, step: string, table?: string): string =>
+export const stepKey = ({ epoch, record }: WorkflowState, step: string, table?: string): string =>
   [epoch, loadOf(record), step, ...(table === undefined ? [] : [table])].join('/');
 
 export const isDone = (state: WorkflowState, step: string): boolean =>
-  state.done.includes(keyOf(state, step));
+  state.done.includes(stepKey(state, step));
 
 export const workFor = (state: WorkflowState, step: StepName, table?: string): Work => ({
-  key: keyOf(state, step, table),
+  key: stepKey(state, step, table),
   step,
   ...(table === undefined ? {} : { table }),
 });

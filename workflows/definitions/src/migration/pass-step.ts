@@ -5,7 +5,7 @@ import { completeCutoverStep } from './cutover.ts';
 import type { Draft } from './draft.ts';
 import { requestApproval, requestSignOff } from './gates.ts';
 import { rollbackStepNow } from './hypercare.ts';
-import { keyOf, type Work } from './keys.ts';
+import { stepKey, type Work } from './keys.ts';
 import { completeRollbackStep, endRollbackCancellation, resolveInterruptedRollback } from './rollback.ts';
 import { addReverse, addRound } from './rounds.ts';
 import { afterSignOff, cutoverStepOf } from './work.ts';
@@ -77,7 +77,7 @@ export const passStep = (draft: Draft, work: Work, counts: Record<string, number
       if (!state.isSignOffAsked) return;
       delete state.isSignOffAsked;
       // They run again after the signature.
-      state.done = state.done.filter((key) => afterSignOff.every((one) => keyOf(state, one) !== key));
+      state.done = state.done.filter((key) => afterSignOff.every((one) => stepKey(state, one) !== key));
       requestApproval(draft, 'reconciliation');
       return;
     case 'applyReverse':

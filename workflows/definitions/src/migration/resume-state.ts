@@ -12,7 +12,7 @@ import { backOut } from './cutover.ts';
 import { block, type Draft } from './draft.ts';
 import { handleOutcome } from './gates.ts';
 import { rollbackStepNow } from './hypercare.ts';
-import { keyOf } from './keys.ts';
+import { stepKey } from './keys.ts';
 import { ownText } from './own-text.ts';
 import type { WorkflowState } from './state.ts';
 import { loadSteps, resetTables } from './tables.ts';
@@ -48,7 +48,7 @@ const beforeCutover = (draft: Draft): void => {
     record.blockers = [];
   }
   if (record.phase === 'load' && record.tables.some(({ attempt }) => attempt > 0))
-    state.done = loadSteps.map((step) => keyOf(state, step));
+    state.done = loadSteps.map((step) => stepKey(state, step));
   if (record.terms.delivers) postponeSignOff(draft);
   if (record.phase === 'delta') catchUpAgain(record);
   for (const table of record.tables.filter((one) => one.state === 'copying')) {

@@ -1,7 +1,7 @@
 /** Schedules sync rounds: immediately at first, then with a backoff that is longer when idle. */
 import type { Delta, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Draft } from './draft.ts';
-import { keyOf, type StepName, type Work } from './keys.ts';
+import { type StepName, stepKey, type Work } from './keys.ts';
 import type { WorkflowState } from './state.ts';
 
 const firstWaitMs = 1_000;
@@ -32,7 +32,7 @@ export const roundsDue = (state: WorkflowState, now: number): Work[] => {
   const [step, delta] = followed(state.record) ?? [];
   return at === undefined || at > now || step === undefined
     ? []
-    : [{ key: `${keyOf(state, step)}/${delta?.lastAt ?? 0}/${delta?.applied ?? 0}`, step }];
+    : [{ key: `${stepKey(state, step)}/${delta?.lastAt ?? 0}/${delta?.applied ?? 0}`, step }];
 };
 
 export const addRound = (

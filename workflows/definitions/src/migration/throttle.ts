@@ -2,7 +2,7 @@
 import { type Phase, phases } from '@perennial/domain/migration/plan/rules';
 import type { Limits, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { About, Draft } from './draft.ts';
-import { keyOf, type Work } from './keys.ts';
+import { stepKey, type Work } from './keys.ts';
 import type { WorkflowState } from './state.ts';
 
 /** Phases in which tables can be copied again. */
@@ -27,6 +27,6 @@ export const throttle = (
 export const pendingPaceUpdate = (state: WorkflowState): Work[] => {
   const { throttle: set, phase } = state.record;
   if (set === undefined || !reloads.includes(phase)) return [];
-  const key = `${keyOf(state, 'setPace')}/${set.seq}`;
+  const key = `${stepKey(state, 'setPace')}/${set.seq}`;
   return state.done.includes(key) ? [] : [{ key, step: 'setPace' }];
 };

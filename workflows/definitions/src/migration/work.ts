@@ -15,7 +15,7 @@ import { gateOf } from '../flow/gates.ts';
 import { batchWork, copyingBatches, inBatches } from './batches.ts';
 import { catchUpWork, isChecked, nextCheck } from './checks.ts';
 import { hypercareWork, nextRollbackStep } from './hypercare.ts';
-import { isDone, keyOf, type StepName, type Work, workFor } from './keys.ts';
+import { isDone, type StepName, stepKey, type Work, workFor } from './keys.ts';
 import { followsFirst, roundsDue } from './rounds.ts';
 import type { WorkflowState } from './state.ts';
 import { loadSteps } from './tables.ts';
@@ -103,7 +103,7 @@ const cutoverWork = (state: WorkflowState): Work[] => {
       ? []
       : [
           {
-            key: `${keyOf(state, 'undo')}/${cutover.undo.length}/${last}`,
+            key: `${stepKey(state, 'undo')}/${cutover.undo.length}/${last}`,
             step: compensationActivities[last],
           },
         ];

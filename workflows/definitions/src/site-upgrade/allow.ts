@@ -1,6 +1,6 @@
 /** Command preconditions. Synchronous, for use in update validators. */
 
-import type { Actor } from '@perennial/domain/scope/rules';
+import { type Actor, isPerson } from '@perennial/domain/scope/rules';
 import { mayGiveUp, mayPerform } from '@perennial/domain/upgrade/manual/rules';
 import type { SiteCommand, TaskReport } from '@perennial/domain/upgrade/site/commands/rules';
 import type { SiteRefusal } from '@perennial/domain/upgrade/site/refusals/rules';
@@ -11,8 +11,6 @@ import { isUntouched } from './checkpoint.ts';
 import { awaitsFirstCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 import { wouldRepeat } from './unknown-result.ts';
-
-const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
 
 /** Why `skip` is refused after each outcome. */
 const ends: Record<SiteOutcome, SiteRefusal> = {

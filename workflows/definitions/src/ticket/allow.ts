@@ -5,7 +5,7 @@
 
 import { termsOfLevel } from '@perennial/domain/contract/rules';
 import type { ErrorCode, ErrorDetails } from '@perennial/domain/errors';
-import { type Actor, isRule } from '@perennial/domain/scope/rules';
+import { type Actor, isPerson, isRule } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope, CommandBodies, ListChange } from '@perennial/domain/ticket/commands/rules';
 import { isOpenToRequester, sourcedFields } from '@perennial/domain/ticket/context/rules';
 import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
@@ -66,9 +66,6 @@ export const refuseForOpenDuties = (state: TicketState): Refusal | undefined => 
         msg('ticket.dutiesOpen', { clock: duties }),
       );
 };
-
-/** The four-eyes rule needs people, so a key without a person does not count. */
-const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
 
 const personRequired: Refusal = {
   code: 'auth.forbidden',

@@ -5,7 +5,7 @@
 
 import { businessHours } from '@perennial/domain/calendar/hours';
 import { clocksAsOf } from '@perennial/domain/sla/as-of';
-import { keyOf } from '@perennial/domain/sla/clock/rules';
+import { thresholdId } from '@perennial/domain/sla/clock/rules';
 import { clockAt } from '@perennial/domain/sla/clock-at';
 import { explainClock } from '@perennial/domain/sla/explain';
 import type { Clock } from '@perennial/domain/sla/rules';
@@ -130,7 +130,12 @@ const nothingForgotten = (game: Game, now: number): void => {
     const isLive = clock.stoppedAt === undefined && ['running', 'breached'].includes(clock.state);
     if (!isLive) continue;
     for (const step of clock.steps)
-      must(step.fired || step.dueAt === null || step.dueAt > now, 'a step was forgotten', keyOf(step), clock);
+      must(
+        step.fired || step.dueAt === null || step.dueAt > now,
+        'a step was forgotten',
+        thresholdId(step),
+        clock,
+      );
     if (clock.state === 'running')
       for (const w of clock.warnings)
         must(w.fired || w.at === null || w.at > now, 'a warning was forgotten', w, clock);
@@ -140,7 +145,7 @@ const nothingForgotten = (game: Game, now: number): void => {
 const firedOnce = (game: Game): void => {
   const seen = new Set<string>();
   for (const { clock, round, step } of game.calls) {
-    const key = `${clock} ${round} ${keyOf(step)} ${step.dueAt}`;
+    const key = `${clock} ${round} ${thresholdId(step)} ${step.dueAt}`;
     must(
       step.dueAt === null || !seen.has(key),
       'called twice by one step for one due instant',

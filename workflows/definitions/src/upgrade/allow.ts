@@ -1,12 +1,9 @@
-/** Command preconditions. Synchronous, for use in update validators. */
-import type { Actor } from '@perennial/domain/scope/rules';
+import { isPerson } from '@perennial/domain/scope/rules';
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
 import type { UpgradeRefusal } from '@perennial/domain/upgrade/run/refusals/rules';
 import { type Message, msg } from '@perennial/messages/plain';
 import { hasBegun } from './draft.ts';
 import type { WorkflowState } from './state.ts';
-
-const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
 
 const validateCommand = (
   { record, scratchCopy }: WorkflowState,

@@ -15,11 +15,11 @@ import { block, type Draft, hasBegun, noteBlockedSites } from './draft.ts';
 import { beginRehearsal } from './rehearsal.ts';
 import type { StepAnswer, StepName, WorkflowState } from './state.ts';
 
-export const keyOf = ({ epoch }: WorkflowState, step: StepName): string => `${epoch} ${step}`;
+export const stepKey = ({ epoch }: WorkflowState, step: StepName): string => `${epoch} ${step}`;
 
 const current = (state: WorkflowState, key: string): StepName | undefined => {
   const step = nextStep(state);
-  return step !== undefined && keyOf(state, step) === key ? step : undefined;
+  return step !== undefined && stepKey(state, step) === key ? step : undefined;
 };
 
 const setStaging = ({ state }: Draft, staging: StagingState): void => {

@@ -25,7 +25,7 @@ import type { WaveInput } from '../wave/state.ts';
 import type { UpgradeRecordActivities, UpgradeStepActivities } from './activities.ts';
 import { nextStep } from './advance.ts';
 import { hasBegun } from './draft.ts';
-import { keyOf } from './results.ts';
+import { stepKey } from './results.ts';
 import type { PendingOrder, ReducerEvent, StepAnswer, StepName, WorkflowState } from './state.ts';
 import { progressLabel } from './timeline.ts';
 
@@ -210,7 +210,7 @@ export const startWork = ({ state, dispatch, wake }: Deps) => {
     const { record, asking, tell, sending, rehearsal, epoch } = now;
     const step = nextStep(now);
     const mayBegin = !isContinuingAsNew && record.pausedAt === undefined;
-    steps.reconcile(step ? [{ key: keyOf(now, step), step }] : [], mayBegin);
+    steps.reconcile(step ? [{ key: stepKey(now, step), step }] : [], mayBegin);
     if (rehearsal === 'running' && mayBegin)
       tasks.once(`rehearse/${epoch}`, () => open(0, () => startStaging({ name: 'again' })));
     if (record.staging === 'following' && record.outcome === undefined && mayBegin)

@@ -1,5 +1,3 @@
-/** `migrate prove`: recomputes what the report claims instead of trusting it. */
-import { createHash } from 'node:crypto';
 import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
 import { failure } from '@perennial/cli-kit/failure';
 import { type MessageCode, named, t } from '@perennial/cli-kit/language';
@@ -13,6 +11,7 @@ import {
 } from '@perennial/cli-kit/output/format';
 import { heading, table } from '@perennial/cli-kit/output/table';
 import type { MigrationReport, Proof, ProofCoverage } from '@perennial/client/client';
+import { textHash } from '@perennial/domain/hash/text';
 import { accountsOf } from '@perennial/domain/migration/accounts/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
 
@@ -23,8 +22,6 @@ export type ClaimName = NameOf<MessageCode>;
 
 /** `holds` is undefined if there is nothing to check. */
 type Claim = { claim: ClaimName; holds: boolean | undefined; detail: string };
-
-export const sha256 = (data: string | Uint8Array): string => createHash('sha256').update(data).digest('hex');
 
 /** In English, because other languages translate the evidence that the report's hash covers. */
 export const storedReport = async (cli: Cli, no: string): Promise<MigrationReport> =>
@@ -47,7 +44,7 @@ const balanceClaim = ({ run }: MigrationReport): Claim => {
 };
 
 const planClaim = ({ plan, run }: MigrationReport): Claim => {
-  const hash = sha256(canonicalize(plan?.plan ?? null));
+  const hash = textHash(canonicalize(plan?.plan ?? null));
   return claimOf(hash === plan?.hash && hash === run.planHash, ['planHolds', 'planChanged'], shortHash(hash));
 };
 
@@ -71,7 +68,7 @@ const numbersClaim = ({ differences, faults }: Proof): Claim => {
 
 /** The report must match its own hash and, once sealed, the hash in the audit log. */
 const sealClaim = ({ document }: MigrationReport): Claim => {
-  const hash = sha256(canonicalize(document.report ?? null));
+  const hash = textHash(canonicalize(document.report ?? null));
   const { recorded } = document.trail;
   if (hash === document.hash && !recorded && document.sealedAt === undefined)
     return { claim: 'notSealed', holds: true, detail: shortHash(hash) };

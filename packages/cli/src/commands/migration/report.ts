@@ -9,9 +9,10 @@ import { choice } from '@perennial/cli-kit/options/common';
 import { labelled, lines } from '@perennial/cli-kit/output/format';
 import type { MigrationReport } from '@perennial/client/client';
 import type { JsonValue } from '@perennial/domain/audit/rules';
+import { textHash } from '@perennial/domain/hash/text';
 import { differencesOf } from '@perennial/domain/migration/report/differences';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
-import { type ClaimName, sha256, storedReport } from './prove.ts';
+import { type ClaimName, storedReport } from './prove.ts';
 
 type Verdict = { genuine: boolean; judged: ClaimName; detail: string };
 
@@ -22,8 +23,8 @@ const verdictOf = (
   { trail }: MigrationReport['document'],
 ): Verdict => {
   if (trail.brokenAt !== undefined) return { genuine: false, judged: 'trailBroken', detail: trail.why ?? '' };
-  const file = sha256(bytes);
-  const hash = copy ? sha256(canonicalize(copy)) : file;
+  const file = textHash(bytes);
+  const hash = copy ? textHash(canonicalize(copy)) : file;
   if (hash === trail.recorded) return { genuine: true, judged: 'reportGenuine', detail: hash };
   const issued = trail.issued.find((one) => one.file === file);
   return issued

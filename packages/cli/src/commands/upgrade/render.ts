@@ -272,7 +272,6 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
   const partial = report.reported.filter(
     ({ rollback, coverage }) => rollback?.verdict === 'passed' && coverage?.isComplete === false,
   ).length;
-  // An older server sends none.
   const { losses = [], safetyCopies = [], writerHolds = [] } = report;
   return paragraphs(
     facts({

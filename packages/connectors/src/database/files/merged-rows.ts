@@ -17,7 +17,7 @@ type Partner = {
 };
 
 /** A NULL or undecodable key matches nothing, like NULL in SQL. */
-const keyOf = (row: SourceRow, places: readonly number[]): string | undefined => {
+const groupKey = (row: SourceRow, places: readonly number[]): string | undefined => {
   const key = places.map((place) => row[place]);
   return key.every((field) => typeof field === 'string') ? JSON.stringify(key) : undefined;
 };
@@ -37,7 +37,7 @@ const partnerOf = async (
   const places = on.map((_, i) => columns.length + i);
   for await (const batch of read(spec, {}, signal)) {
     batch.each((row, index) => {
-      const key = batch.fault?.(index) === undefined ? keyOf(row, places) : undefined;
+      const key = batch.fault?.(index) === undefined ? groupKey(row, places) : undefined;
       if (key !== undefined) rows.set(key, rows.has(key) ? 'several' : row);
     });
     if (rows.size > maxRows) throw new Error(`${table} has more than ${maxRows} rows, too many to be merged`);
@@ -68,7 +68,7 @@ export async function* mergedRows(
     return { partner, at };
   });
   const found = (row: SourceRow) =>
-    partners.map(({ on, rows }) => rows.get(keyOf(row, on) ?? '') ?? undefined);
+    partners.map(({ on, rows }) => rows.get(groupKey(row, on) ?? '') ?? undefined);
   const compose = (row: SourceRow): Field[] => {
     const beside = found(row);
     return places.map(({ partner, at }) => {

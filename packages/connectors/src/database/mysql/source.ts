@@ -87,7 +87,7 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
   };
   const encodingOf = encodingsOf(options, 'latin1');
   const spellingOf = parentSpeller(pool, database, options.parentSpelling);
-  const keyOf = async (spec: ReadSpec): Promise<KeyColumn[]> => {
+  const keyColumnsOf = async (spec: ReadSpec): Promise<KeyColumn[]> => {
     const all = await columnsOf(spec.table);
     return spec.key.map((name) => keyColumn(columnIn(spec.table, all, name)));
   };
@@ -105,7 +105,7 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
   return {
     introspect: (only) => pool.use((client) => introspect(client, database, only)),
     upperBound: async (spec) => {
-      const key = await keyOf(spec);
+      const key = await keyColumnsOf(spec);
       const list = key.length === 0 ? '1' : listOf(key);
       const [row] = await rowsOf(
         `SELECT ${list}${from(spec)}${conditionsOf(key, {}, spec.where)}${orderOf(key, 'DESC')} LIMIT 1`,
@@ -114,7 +114,7 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
       return row === undefined || key.length > 0 ? values(row) : [];
     },
     cut: async (spec, after, upTo, rows) => {
-      const key = await keyOf(spec);
+      const key = await keyColumnsOf(spec);
       if (key.length === 0) return undefined;
       const range = { upTo, ...(after === undefined ? {} : { after }) };
       // The offset counts from the chunk's beginning, so that no chunk looks at more than its own rows.
@@ -125,7 +125,7 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
       return found.length < 2 ? undefined : values(found[0]);
     },
     read: async function* (spec, range, signal): AsyncGenerator<RowBatch> {
-      const key = await keyOf(spec);
+      const key = await keyColumnsOf(spec);
       const { select, readers } = await selectRows(spec, {
         database,
         columnsOf,

@@ -32,10 +32,10 @@ export const correcting = (
 ): ((row: SourceRow) => SourceRow) => {
   if (corrections.length === 0) return (row) => row;
   const places = (key.length > 0 ? key : columns).map((column) => columns.indexOf(column));
-  const keyOf = (row: SourceRow): string => JSON.stringify(places.map((at) => row[at]));
-  const known = new Map(corrections.map((one) => [keyOf(one.read), one]));
+  const keyJson = (row: SourceRow): string => JSON.stringify(places.map((at) => row[at]));
+  const known = new Map(corrections.map((one) => [keyJson(one.read), one]));
   return (row) => {
-    const found = known.get(keyOf(row));
+    const found = known.get(keyJson(row));
     return found && isDeepStrictEqual(found.read, row) ? found.written : row;
   };
 };

@@ -36,7 +36,7 @@ const batchSize = 1_000;
 
 const json = (key: readonly string[]): string => JSON.stringify(key);
 
-const keyOf = ({ writes }: VerifySince, table: string): readonly string[] =>
+const keyColumnsOf = ({ writes }: VerifySince, table: string): readonly string[] =>
   writes.find((write) => write.table === table)?.upsertKey ?? [];
 
 type Noted = { name: string; key: string };
@@ -45,7 +45,7 @@ type Noted = { name: string; key: string };
 const notedAs = (job: VerifySince, { table, key }: Difference): Noted | undefined => {
   for (const { name, main, splits } of job.followed) {
     const by = main.table === table ? main.key : splits.find((split) => split.table === table)?.parent;
-    const places = (by ?? []).map((column) => keyOf(job, table).indexOf(column));
+    const places = (by ?? []).map((column) => keyColumnsOf(job, table).indexOf(column));
     if (places.length > 0 && !places.includes(-1))
       return { name, key: json(places.map((at) => key[at] ?? '')) };
   }
@@ -93,7 +93,7 @@ const writtenAfterCapture = async (
   if (since === undefined) return new Set();
   const later = new Set(found.filter(({ kind }) => kind === 'missing'));
   for (const [table, some] of Map.groupBy(found, (one) => one.table)) {
-    const of = { schema, table, by: keyOf(job, table), shape: await shapeOf(target, schema, table) };
+    const of = { schema, table, by: keyColumnsOf(job, table), shape: await shapeOf(target, schema, table) };
     for (let at = 0; at < some.length; at += batchSize) {
       const page = some.slice(at, at + batchSize);
       const keys = new Set(
@@ -163,7 +163,9 @@ export const notWrittenByUsers = async (
   const compared = 'notEnded' in sums ? [] : sums.compared;
   return unexplained(job, found, ({ table, key }) => {
     const of = compared.find((one) => one.table === table);
-    const line = Buffer.from(keyOf(job, table).length > 0 ? encodeLine(key).slice(0, -1) : key.join('\t'));
+    const line = Buffer.from(
+      keyColumnsOf(job, table).length > 0 ? encodeLine(key).slice(0, -1) : key.join('\t'),
+    );
     return of?.differing.includes(bucketOf(line, 0, line.length, 0, of.expected.sums.length)) === true;
   });
 };

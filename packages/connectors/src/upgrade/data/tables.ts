@@ -40,7 +40,7 @@ const listingChooser = ({ query, catalogue, request, listing }: Reading) => {
   };
 };
 
-const keyOf = ({ columns }: Table, earlierKey: readonly string[] | undefined): Column[] => {
+const keyColumnsOf = ({ columns }: Table, earlierKey: readonly string[] | undefined): Column[] => {
   const earlier = columns.filter((column) => earlierKey?.includes(column.name));
   if (earlier.length === earlierKey?.length) return earlier;
   const primary = columns.filter(({ isKey }) => isKey);
@@ -104,7 +104,7 @@ const readPage = async (reading: Reading, volatile: DataNames): Promise<TableChe
       const listed = await listedBy(table);
       // A large log may be volatile in order to shorten the window, so only its primary key is read.
       if (isVolatile && listed !== 'rows') table.columns = table.columns.filter(({ isKey }) => isKey);
-      const checksum = await checksumOf(reading, table, keyOf(table, keys.get(name)), listed);
+      const checksum = await checksumOf(reading, table, keyColumnsOf(table, keys.get(name)), listed);
       page.tables.push({ ...checksum, ...(isVolatile && { isVolatile }) });
       bytes += Buffer.byteLength(JSON.stringify(checksum));
     } catch (error) {

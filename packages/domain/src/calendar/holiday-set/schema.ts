@@ -1,11 +1,10 @@
 /** A year's holiday set as data files hold it. What spans several fields is in check.ts. */
 import { z } from 'zod';
 import { rule } from '../../input/rule.ts';
+import { text } from '../../input/text.ts';
 import { webUrl } from '../../input/web-url.ts';
 import { dayOf } from '../dates.ts';
 import { holidaySets } from '../rules.ts';
-
-const text = (max: number) => z.string().trim().min(1).max(max);
 
 export const existingDate = z.string(rule('input.date')).refine((date) => dayOf(date) !== undefined, {
   params: { code: 'date' },

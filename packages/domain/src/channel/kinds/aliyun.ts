@@ -1,19 +1,21 @@
 /** Aliyun sends only approved templates. Each has the one variable `ticket`. */
+
+import { text } from '../../input/text.ts';
 import { credential, defineKind } from '../kind.ts';
-import { ackWaitSeconds, baseUrl, word } from './provider.ts';
+import { ackWaitSeconds, baseUrl } from './provider.ts';
 
 const credentials = { accessKeyId: credential, accessKeySecret: credential };
 
 /** Where the test button sends its page. Default: the user who presses it. */
-const testPhone = word(40).optional();
+const testPhone = text(40).optional();
 
 export const aliyunSmsKind = defineKind(
   'aliyun-sms',
   {
-    signName: word(40),
-    pageTemplate: word(40),
+    signName: text(40),
+    pageTemplate: text(40),
     /** Without it, only pages are sent by SMS. */
-    noticeTemplate: word(40).optional(),
+    noticeTemplate: text(40).optional(),
     ackWaitSeconds: ackWaitSeconds(120),
     testPhone,
     apiUrl: baseUrl('https://dysmsapi.aliyuncs.com'),
@@ -24,9 +26,9 @@ export const aliyunSmsKind = defineKind(
 export const aliyunVoiceKind = defineKind(
   'aliyun-voice',
   {
-    pageTemplate: word(40),
+    pageTemplate: text(40),
     /** A number bought from Aliyun. Absent: its public pool. */
-    callerNumber: word(20).optional(),
+    callerNumber: text(20).optional(),
     ackWaitSeconds: ackWaitSeconds(180),
     testPhone,
     apiUrl: baseUrl('https://dyvmsapi.aliyuncs.com'),

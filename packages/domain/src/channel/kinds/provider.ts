@@ -2,8 +2,6 @@
 import { z } from 'zod';
 import { webUrl } from '../../input/web-url.ts';
 
-export const word = (max: number) => z.string().trim().min(1).max(max);
-
 /** A setting, so that a proxy or a private deployment can take the provider's place. */
 export const baseUrl = (usual: string) => webUrl.default(usual);
 

@@ -1,13 +1,14 @@
 import { z } from 'zod';
+import { text } from '../../input/text.ts';
 import { levels } from '../../ticket/rules.ts';
 import { credential, defineKind } from '../kind.ts';
-import { baseUrl, word } from './provider.ts';
+import { baseUrl } from './provider.ts';
 
 const settings = (apiUrl: string) => ({
   /** The lowest priority that the robot reports. */
   level: z.enum(levels).default('P1'),
   /** Only the tickets of this group. */
-  group: word(64).optional(),
+  group: text(64).optional(),
   locale: z.enum(['zh-CN', 'en']).default('zh-CN'),
   apiUrl: baseUrl(apiUrl),
 });

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { rule } from '../../input/rule.ts';
+import { text } from '../../input/text.ts';
 import { credential, defineKind } from '../kind.ts';
-import { ackWaitSeconds, baseUrl, word } from './provider.ts';
+import { ackWaitSeconds, baseUrl } from './provider.ts';
 
 const apiUrl = baseUrl('https://qyapi.weixin.qq.com');
 
@@ -18,7 +19,7 @@ const domainFileName = /^WW_verify_[\w-]{1,64}\.txt$/;
 export const wecomAppKind = defineKind(
   'wecom-app',
   {
-    corpId: word(64),
+    corpId: text(64),
     agentId: z.int().min(1),
     domainFile: z.string().trim().regex(domainFileName, rule('wecom.domainFile')).optional(),
     /** Default: the code in the file's name. */
@@ -37,6 +38,6 @@ export const wecomAppKind = defineKind(
 /** One account of WeChat customer service (微信客服). */
 export const wecomKfKind = defineKind(
   'wecom-kf',
-  { corpId: word(64), openKfId: word(64), apiUrl },
+  { corpId: text(64), openKfId: text(64), apiUrl },
   credentials,
 );

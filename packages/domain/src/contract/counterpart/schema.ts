@@ -1,9 +1,8 @@
 import { z } from 'zod';
 import { rule } from '../../input/rule.ts';
+import { text } from '../../input/text.ts';
 import { registerId } from '../../register/schema.ts';
 import { duration, positiveMs } from '../duration/schema.ts';
-
-const text = (max: number) => z.string().trim().min(1).max(max);
 
 /** Who answers for a module on both sides, as written; `*` is every module without a row of its own. */
 export const counterpartFile = z.strictObject({

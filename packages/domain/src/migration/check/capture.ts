@@ -7,7 +7,7 @@ import type { Plan, TablePlan } from '../plan/rules.ts';
 import { isFileSource } from '../plan/source-kind.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { columnOf, tableOf } from './find.ts';
-import { keyOf } from './keys.ts';
+import { keyColumnsOf } from './keys.ts';
 import type { CaptureFacts, Finding, MysqlCaptureFacts, PlanFacts, PostgresCaptureFacts } from './rules.ts';
 
 /** `logged`: tables captured by the log or by triggers. `back`: tables that are replicated back. */
@@ -149,7 +149,7 @@ const keyFindings = (plan: Plan, source: SchemaInfo): Finding[] =>
   plan.tables.flatMap((table, i) => {
     const from = tableOf(source, table.from);
     if (from === undefined) return [];
-    return keyOf(table, from).flatMap((column) => {
+    return keyColumnsOf(table, from).flatMap((column) => {
       const { kind, type = '' } = columnOf(from, column) ?? {};
       return when(
         kind === 'json' || (kind === 'other' && !/^inet[46]/.test(type)),

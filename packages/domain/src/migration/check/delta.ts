@@ -10,7 +10,7 @@ import { isFileKind, isFileSource } from '../plan/source-kind.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
 import { captureFindings } from './capture.ts';
 import { columnOf, error, finding, sameSet, tableOf, unknownColumn, unmeasured, warning } from './find.ts';
-import { keyOf, upsertKeyOf } from './keys.ts';
+import { keyColumnsOf, upsertKeyOf } from './keys.ts';
 import { columnsRead, tablesWritten } from './reads.ts';
 import type { Finding, PlanFacts } from './rules.ts';
 
@@ -31,18 +31,18 @@ const keyFollows = ({ table, from, target }: CaptureContext): boolean => {
   const columns = table.columns.filter((column) => key.includes(column.to));
   const { name, from: of, to: into } = table;
   const read = columnsRead({ name, from: of, to: into, columns });
-  return [...read].every((column) => column === '$value' || keyOf(table, from).includes(column));
+  return [...read].every((column) => column === '$value' || keyColumnsOf(table, from).includes(column));
 };
 
 /** Whether the re-read during the freeze can repair this table's uncaptured changes. */
 const isFoundLater = (of: CaptureContext): boolean =>
   isRegrouped(of.table, of.from) ||
-  (keyOf(of.table, of.from).length > 0 && !of.table.mergeOn && keyFollows(of));
+  (keyColumnsOf(of.table, of.from).length > 0 && !of.table.mergeOn && keyFollows(of));
 
 /** Requirements common to all capture methods. */
 const keyRequirementFindings = ({ table, from, path }: CaptureContext): Finding[] => {
   const found: Finding[] = [];
-  if (keyOf(table, from).length === 0)
+  if (keyColumnsOf(table, from).length === 0)
     found.push(error(path, 'delta', msg('delta.noKey', { table: from.name }), msg('remedy.addKey')));
   if (table.mergeOn)
     found.push(error(path, 'delta', msg('delta.merged', { table: table.from }), msg('remedy.noCapture')));
@@ -119,7 +119,9 @@ const replicaIdentityFindings = ({ table, from, source, facts, path }: CaptureCo
     if (tableOf(source, name)?.generatedReplicaIdentity)
       return [planFinding('error', path, 'capture.generatedIdentity', { table: name }, 'delta')];
     const told = facts.identities?.[name];
-    const missing = keyOf(table, from).filter((column) => told !== undefined && !told.includes(column));
+    const missing = keyColumnsOf(table, from).filter(
+      (column) => told !== undefined && !told.includes(column),
+    );
     return missing.length === 0
       ? []
       : [
@@ -161,7 +163,7 @@ const byLog = (of: CaptureContext): Finding[] => {
   if (isFileKind(source.engine)) return [error(path, 'delta', msg('delta.files'), msg('remedy.byNone'))];
   const found = keyRequirementFindings(of);
   for (const { table: name, on } of table.merge ?? [])
-    if (!sameSet(on, keyOf(table, from)))
+    if (!sameSet(on, keyColumnsOf(table, from)))
       found.push(
         error(
           path,

@@ -30,7 +30,8 @@ const nullableIn = (table: TableInfo, names: readonly string[]): string[] =>
   names.filter((name) => columnOf(table, name)?.nullable === true);
 
 /** The effective source key, which orders the copy. */
-export const keyOf = (plan: TablePlan, source: TableInfo): readonly string[] => plan.key ?? source.primaryKey;
+export const keyColumnsOf = (plan: TablePlan, source: TableInfo): readonly string[] =>
+  plan.key ?? source.primaryKey;
 
 /** The columns that identify a row in the target. */
 export const upsertKeyOf = (plan: TablePlan, target: TableInfo): readonly string[] =>
@@ -42,7 +43,7 @@ export const keyFindings = (
   engine: SchemaInfo['engine'],
   path: string,
 ): Finding[] => {
-  const key = keyOf(plan, source);
+  const key = keyColumnsOf(plan, source);
   if (key.length === 0)
     return engine === 'mysql' && !source.query
       ? [warning(path, 'keyless', msg('key.noPrimaryKey', { table: source.name }), msg('remedy.sourceKey'))]

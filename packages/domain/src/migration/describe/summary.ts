@@ -1,7 +1,7 @@
 /** The dry-run summary that `perennial migrate plan` prints. */
 
 import { tableOf } from '../check/find.ts';
-import { keyOf, upsertKeyOf } from '../check/keys.ts';
+import { keyColumnsOf, upsertKeyOf } from '../check/keys.ts';
 import { orderOf } from '../check/order.ts';
 import type { Finding, FindingLevel } from '../check/rules.ts';
 import { modeOf } from '../plan/keyless.ts';
@@ -89,7 +89,7 @@ const summaryOf = (
     from: plan.from,
     to: writtenBy(plan).map((one) => one.table),
     mode,
-    key: from ? [...keyOf(plan, from)] : [],
+    key: from ? [...keyColumnsOf(plan, from)] : [],
     upsertKey: to ? [...upsertKeyOf(plan, to)] : [],
     ...(rows === undefined ? {} : { rows, estimateMs: loadMs(rows, mode, pace) }),
     ...(from?.bytes === undefined ? {} : { bytes: from.bytes }),

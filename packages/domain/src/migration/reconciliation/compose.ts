@@ -1,9 +1,9 @@
 import { textHash } from '../../hash/text.ts';
 import { canonicalText } from '../../signature/canonicalize.ts';
+import { iso } from '../../time/iso.ts';
 import type { Plan } from '../plan/rules.ts';
 import type { Measured, Reconciliation } from '../report/rules.ts';
 import { newest, scopeOf } from '../report/scope.ts';
-import { iso } from '../report/trail.ts';
 
 /** The measurements that a reconciliation is made from. */
 export const reconciledParts = ['scope', 'paths', 'accounting', 'totals', 'files', 'replaced'] as const;

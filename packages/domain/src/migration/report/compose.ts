@@ -1,5 +1,6 @@
 import { type ApprovalRecord, approvalStates } from '../../approval/rules.ts';
 import type { ReadEvent } from '../../audit/rules.ts';
+import { iso } from '../../time/iso.ts';
 import { laterWriteStates } from '../back/rules.ts';
 import type { Plan } from '../plan/rules.ts';
 import { isFileSource } from '../plan/source-kind.ts';
@@ -11,7 +12,7 @@ import { actionsOf, cutoversOf, phasesOf, rehearsalsOf } from './course.ts';
 import { mappingOf, plansInForce, reportPlans } from './plans.ts';
 import type { Measured, MigrationReport, ReportApproval, ReportIssue, ReportRisk } from './rules.ts';
 import { scopeOf } from './scope.ts';
-import { isKind, iso, type RunEvent, runEventOf } from './trail.ts';
+import { isKind, type RunEvent, runEventOf } from './trail.ts';
 import { databasesOf, requirementsOf } from './verification.ts';
 
 /** The inputs of a report, from which it can be reproduced at any time. */

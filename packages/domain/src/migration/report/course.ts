@@ -1,8 +1,10 @@
 /** How a run went, from its events alone: phases, rehearsals, attempts of the cut-over, what people did. */
+
+import { iso } from '../../time/iso.ts';
 import { type Phase, phases } from '../plan/rules.ts';
 import { type Verdict, verdicts } from '../verdict/rules.ts';
 import type { ReportAction, ReportCutover, ReportPhase, ReportRehearsal } from './rules.ts';
-import { isKind, iso, type RunEvent } from './trail.ts';
+import { isKind, type RunEvent } from './trail.ts';
 
 type Run = {
   phase: Phase;

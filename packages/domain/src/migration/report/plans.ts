@@ -1,7 +1,9 @@
 /** A run's plan versions, mappings and lossy columns. */
+
+import { iso } from '../../time/iso.ts';
 import type { ColumnPlan, Plan, TablePlan } from '../plan/rules.ts';
 import type { ReportMapping, ReportPlan } from './rules.ts';
-import { isKind, iso, type RunEvent } from './trail.ts';
+import { isKind, type RunEvent } from './trail.ts';
 
 export type PlanInForce = { plan: Plan; hash: string; version: number; since: number };
 

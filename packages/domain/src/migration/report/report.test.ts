@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { textHash } from '../../hash/text.ts';
+import { iso } from '../../time/iso.ts';
 import { planHash } from '../plan/hash.ts';
 import { reportText } from './hash.ts';
 import { proveReport } from './prove.ts';
@@ -16,7 +17,6 @@ import {
   someSources,
   wellRun,
 } from './testing/a-run.ts';
-import { iso } from './trail.ts';
 
 test('a run that went well: each number from where it was written down', () => {
   const report = aReport();

@@ -37,5 +37,3 @@ export const isKind = (...kinds: MigrationEventKind[]): ((told: RunEvent) => boo
   const wanted: readonly string[] = kinds;
   return ({ kind }) => wanted.includes(kind);
 };
-
-export const iso = (at: number): string => new Date(at).toISOString();

@@ -1,10 +1,11 @@
 /** Builds the report sections that come from the latest database measurements. */
+
+import { iso } from '../../time/iso.ts';
 import { accountsOf } from '../accounts/rules.ts';
 import type { Plan } from '../plan/rules.ts';
 import { type Verdict, verdictOf } from '../verdict/rules.ts';
 import { ruleCountsOf } from './rule-counts.ts';
 import type { Measured, MigrationReport, ReportCheck, ReportRequirement, ReportRisk } from './rules.ts';
-import { iso } from './trail.ts';
 
 const loads = ({ load }: Measured): boolean => load === 'load';
 

@@ -31,23 +31,23 @@ export const mergeGroups = (
     return column && canonicalOf(column, { clock: undefined, lossy: true });
   });
   const groups = new Map<string, TargetRow>();
-  const keyOf = (row: TargetRow): string => JSON.stringify(row.slice(0, upsertKey.length));
+  const upsertKeyJson = (row: TargetRow): string => JSON.stringify(row.slice(0, upsertKey.length));
   const differing = (row: TargetRow, group: TargetRow, mode?: 'first'): string[] =>
     columns.filter((_, i) => modes[i] === mode && row[i] !== group[i]);
   return {
     add: (outcome) => {
       if (outcome.kind !== 'written') return;
       const { row } = outcome;
-      const group = groups.get(keyOf(row));
+      const group = groups.get(upsertKeyJson(row));
       if (group && differing(row, group).length > 0) return;
       groups.set(
-        keyOf(row),
+        upsertKeyJson(row),
         group?.map((value, i) => (modes[i] === 'sum' ? plus(value, row[i] ?? null) : value)) ?? row,
       );
     },
     resolve: (outcome) => {
       if (outcome.kind !== 'written') return outcome;
-      const group = groups.get(keyOf(outcome.row)) ?? outcome.row;
+      const group = groups.get(upsertKeyJson(outcome.row)) ?? outcome.row;
       const rejections = differing(outcome.row, group).map((column) => ({
         rule: 'merge.conflict',
         column,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fitName, nameAllocator, sqlName } from './names.ts';
-import { createdTables, isAllowed, keyOf, redirected, statementsOf } from './statements.ts';
+import { createdTables, isAllowed, parseKeyStatement, redirected, statementsOf } from './statements.ts';
 
 test('a semicolon ends a statement only outside quotes and comments', () => {
   const statements = [`SELECT 'a;''b', "c;""d", E'\\';'`, 'SELECT $f$ ; $$ ; $f$ /* ; */', 'SELECT a$b$c'];
@@ -20,7 +20,7 @@ test('created tables have the names that plans give them', () => {
 
 test('keys over plain columns are recognised', () => {
   expect(
-    keyOf(
+    parseKeyStatement(
       'ALTER TABLE s.a ADD CONSTRAINT "F k" FOREIGN KEY (x,"Y") REFERENCES b(p, q) ON DELETE CASCADE',
       'public',
     ),
@@ -30,7 +30,7 @@ test('keys over plain columns are recognised', () => {
     columns: ['x', 'Y'],
     parent: { table: 'b', columns: ['p', 'q'] },
   });
-  expect(keyOf('CREATE UNIQUE INDEX u ON a (x) WHERE x > 0', 'public')).toBeUndefined();
+  expect(parseKeyStatement('CREATE UNIQUE INDEX u ON a (x) WHERE x > 0', 'public')).toBeUndefined();
 });
 
 test.each([

@@ -71,7 +71,7 @@ const uniqueIndex = pattern(`CREATE UNIQUE INDEX (?:(${word}) )?ON (${path}) (?:
 const notValid = pattern(`${addConstraint}.* NOT VALID$`);
 
 /** The foreign key or unique key that a statement adds; undefined unless it is over plain columns. */
-export const keyOf = (statement: string, schema: string): KeyStatement | undefined => {
+export const parseKeyStatement = (statement: string, schema: string): KeyStatement | undefined => {
   const text = spaced(statement);
   const index = uniqueIndex.exec(text);
   const [, table, name, columns, parent, references] = index

@@ -36,7 +36,7 @@ export const policyFieldsOf = (policy: ClockPolicy, level: Level, ref: PolicyRef
 });
 
 /** Identifies a warning or escalation step across changes of target. */
-export const keyOf = (what: Pick<Warning, 'pct'> | Pick<ClockStep, 'at' | 'to'>): string =>
+export const thresholdId = (what: Pick<Warning, 'pct'> | Pick<ClockStep, 'at' | 'to'>): string =>
   'pct' in what ? `${what.pct}%` : JSON.stringify([what.at, what.to]);
 
 /** A fired step stays fired under a new target. Replanning decides whether it fires again. */
@@ -44,12 +44,12 @@ const stepsOf = (policy: ClockPolicy, old: ClockStep[]): ClockStep[] =>
   policy.steps.map((step) => ({
     ...step,
     dueAt: null,
-    fired: old.some((o) => o.fired && keyOf(o) === keyOf(step)),
+    fired: old.some((o) => o.fired && thresholdId(o) === thresholdId(step)),
   }));
 
 /** Marks as fired for `at`; mutates a draft. */
 export const fire = (clock: Clock, what: Warning | ClockStep, at: number): void => {
-  const key = keyOf(what);
+  const key = thresholdId(what);
   what.fired = true;
   clock.told = { ...clock.told, [key]: Math.max(at, clock.told?.[key] ?? at) };
 };
@@ -59,7 +59,7 @@ export const fire = (clock: Clock, what: Warning | ClockStep, at: number): void 
  * its time is unknown and it keeps its state.
  */
 const wasFired = (clock: Clock, what: Warning | ClockStep, at: number | null, now: number): boolean =>
-  at === null ? what.fired : at <= (clock.told?.[keyOf(what)] ?? -1) || (what.fired && at <= now);
+  at === null ? what.fired : at <= (clock.told?.[thresholdId(what)] ?? -1) || (what.fired && at <= now);
 
 /** A clock as its policy states it, not planned yet. */
 export const beginClock = (policy: ClockPolicy, level: Level, startedAt: number, ref: PolicyRef): Clock => ({

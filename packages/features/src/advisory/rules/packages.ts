@@ -40,7 +40,7 @@ const purlTypes = [...ecosystems.values()].map(([type]) => type);
 const decoded = (text: string): string =>
   new URLSearchParams(`v=${text.replace(/[+&]/g, encodeURIComponent)}`).get('v') ?? text;
 
-const keyOf = (path: string): string =>
+const normalizedPath = (path: string): string =>
   (path.startsWith('pypi/') ? path.replace(/[-_.]+/g, '-') : path).toLowerCase();
 
 export const shortName = (name: string): string =>
@@ -75,12 +75,12 @@ export const installedOf = ({ name, version, purl, source: stated }: SbomCompone
   const own = { name, version: (pinned || version).replace(/^go(?=\d)/, '') };
   const epoch = qualifiers.get('epoch');
   if (epoch && !own.version.includes(':')) own.version = `${epoch}:${own.version}`;
-  const key = path === '' || path.startsWith('generic/') ? undefined : keyOf(path);
+  const key = path === '' || path.startsWith('generic/') ? undefined : normalizedPath(path);
   const type = purlTypes.find((one) => key?.startsWith(`${one}/`));
   const binary = { ...own, key, type, distro: releaseIn(qualifiers) };
   const source = sourcePackageIn(qualifiers) ?? stated;
   if (!source) return [binary];
-  const sourceKey = key && keyOf(path.replace(/[^/]*$/, () => source.name));
+  const sourceKey = key && normalizedPath(path.replace(/[^/]*$/, () => source.name));
   return [binary, { ...binary, source: source.name, version: source.version || own.version, key: sourceKey }];
 };
 
@@ -102,7 +102,7 @@ export const namedBy = ({
 }): Named => {
   const [family = '', ...rest] = ecosystem.split(':');
   const [type, compare] = ecosystems.get(family) ?? [];
-  if (type === undefined) return { key: purl && keyOf(readPurl(purl).path) };
+  if (type === undefined) return { key: purl && normalizedPath(readPurl(purl).path) };
   const distro = type.includes('/') ? /\d+(\.\d+)*/.exec(rest.join(':'))?.[0] : undefined;
-  return { key: keyOf(`${type}/${name.replace(':', '/')}`), type, compare, distro };
+  return { key: normalizedPath(`${type}/${name.replace(':', '/')}`), type, compare, distro };
 };

@@ -79,7 +79,8 @@ const rejudge = (
 const policyIn = (terms: ContractTerms, level: Level, name: string): ClockPolicy | undefined =>
   termsOfLevel(terms, level).clocks.find((policy) => policy.name === name && policy.kind === 'sla');
 
-const keyOf = (policy: ClockPolicy | undefined): string => JSON.stringify([policy?.target, policy?.hours]);
+const policyJson = (policy: ClockPolicy | undefined): string =>
+  JSON.stringify([policy?.target, policy?.hours]);
 
 /**
  * A clock that ran keeps its own level and start, as after a downgrade or a merge. An added one has the ticket's last
@@ -102,7 +103,7 @@ export const replayTicket = (ticket: PastTicket, allPauses: Pause[], replay: Rep
     if (ran?.pinned && ran.state === 'cancelled') return [];
     const level = ran && ran.state !== 'cancelled' ? ran.level : ticket.level;
     const policy = policyIn(terms, level, name);
-    if (base && keyOf(policy) === keyOf(policyIn(base, level, name)))
+    if (base && policyJson(policy) === policyJson(policyIn(base, level, name)))
       return ran ? promiseFacts([{ ...ticket, clocks: [ran] }], replay, calendars) : [];
     if (!policy || (!ran && !startsWith(policy, undefined))) return [];
     const ref = policyRefOf(terms);

@@ -1,22 +1,19 @@
 import { narrowedTo } from '@perennial/domain/access/period';
 import { rule } from '@perennial/domain/input/rule';
+import { isoInstant } from '@perennial/domain/time/schema';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { sealedEventSchema } from './responses.ts';
 
-const instant = z.iso
-  .datetime({ offset: true, ...rule('input.timestamp') })
-  .transform((iso) => Date.parse(iso));
-
 const question = z
   .strictObject({
     stream: z.string().max(200).optional().describe('One record, such as `ticket/T-1001`'),
     actor: z.string().max(200).optional().describe('The actor’s id'),
     action: z.string().max(200).optional().describe('Such as `ticket.acknowledged`'),
-    from: instant.optional().describe('Events at or after this time'),
-    to: instant.optional().describe('Events before this time'),
+    from: isoInstant.optional().describe('Events at or after this time'),
+    to: isoInstant.optional().describe('Events before this time'),
     limit: z.coerce.number().int().min(1).max(500).default(100),
     cursor: z.string().max(200).optional(),
   })

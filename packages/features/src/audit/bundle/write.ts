@@ -1,5 +1,3 @@
-/** Makes the files of a bundle one after another, so that a log of any length is written with a part of it in memory. */
-import { createHash } from 'node:crypto';
 import {
   eventsPath,
   leavesPath,
@@ -15,6 +13,7 @@ import { leafHash } from '@perennial/domain/audit/merkle';
 import { verifierText } from '@perennial/domain/audit/note';
 import { readEvent, shownValues } from '@perennial/domain/audit/personal';
 import type { AuditEvent } from '@perennial/domain/audit/rules';
+import { textHash } from '@perennial/domain/hash/text';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
 import type { SealKey, StoredEvent } from '@perennial/store/audit/seal-port';
 import { indexHeading, indexLine } from './index-csv.ts';
@@ -51,7 +50,6 @@ export type BundleWish = {
   stored?: readonly StoredFile[];
 };
 
-const hashOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 const file = (path: string, text: string): BundleFile => ({ path, bytes: Buffer.from(text) });
 const notesFile = (path: string, notes: readonly string[]): BundleFile =>
   file(path, notes.map((note) => `${Buffer.from(note).toString('base64')}\n`).join(''));
@@ -87,12 +85,12 @@ export async function* bundleFiles(source: BundleSource, wish: BundleWish): Asyn
   const { tenant, key, size } = source;
   const { customer, refiled, period, leaves: range } = wish;
   const whose = customer === undefined ? undefined : { customer, tag: key.tag(customer), refiled };
-  const files = new Map(wish.readable.map(({ path, bytes }) => [path, hashOf(bytes)]));
+  const files = new Map(wish.readable.map(({ path, bytes }) => [path, textHash(bytes)]));
   let events = 0;
   yield file(paths.key, `${verifierText(key.verifier)}\n`);
   if (key.rotations) {
     const rotations = notesFile(paths.rotations, key.rotations);
-    files.set(rotations.path, hashOf(rotations.bytes));
+    files.set(rotations.path, textHash(rotations.bytes));
     yield rotations;
   }
   yield notesFile(paths.checkpoints, source.checkpoints);
@@ -111,7 +109,7 @@ export async function* bundleFiles(source: BundleSource, wish: BundleWish): Asyn
   const flush = async function* (part: number): AsyncGenerator<BundleFile> {
     for await (const { events: count = 0, readable, ...made } of partFiles(part, waiting, source, whose)) {
       events += count;
-      if (readable) files.set(made.path, hashOf(made.bytes));
+      if (readable) files.set(made.path, textHash(made.bytes));
       yield made;
     }
     waiting = [];

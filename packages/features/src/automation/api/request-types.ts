@@ -31,7 +31,7 @@ const replacedSchema = schema.extend({
     .describe('Enabled rules that test a choice or field which is no longer offered'),
 });
 
-const keyOf = (label: string): string =>
+const fieldKeyOf = (label: string): string =>
   label
     .toLowerCase()
     .match(/\p{L}[\p{L}\p{N}]*|(?<=\p{L}.*)\p{N}+/gu)
@@ -47,7 +47,7 @@ const validate = async (
     throw invalidField('/requestKind', 'invalid', msg('automation.kindNeedsRequest'));
   const fields = body.fields.map((field) => ({
     ...field,
-    key: field.key ?? keyOf(field.label),
+    key: field.key ?? fieldKeyOf(field.label),
     choices: field.choices && [...new Set(field.choices)],
   }));
   for (const [i, { key, label, kind, choices }] of fields.entries()) {

@@ -14,7 +14,7 @@ type Deps = YearDeps & Pick<UseCaseDeps, 'logger'> & { isRunning: (job: Job) => 
 
 export const sweepYears = async (deps: Deps): Promise<void> => {
   const { store, now, logger, isRunning } = deps;
-  const keyOf = ({ tenant, id }: Job): string => `${tenant}/${id}`;
+  const jobId = ({ tenant, id }: Job): string => `${tenant}/${id}`;
   const attempt = (job: Job, work: () => Promise<unknown>) =>
     work().catch((err: unknown) =>
       logger.warn({ err, ...job }, 'failed to check the contract year; will retry'),
@@ -23,18 +23,18 @@ export const sweepYears = async (deps: Deps): Promise<void> => {
 
   for (const term of terms) await attempt(term, () => store.recalculations.followAmendments(term));
 
-  const known = new Set(open.map(keyOf));
+  const known = new Set(open.map(jobId));
   for (const term of terms)
     for (const job of currentYearIds(term, now()).map((id) => ({ tenant: term.tenant, id })))
-      if (!known.has(keyOf(job))) await attempt(job, () => stepYear(deps, job));
+      if (!known.has(jobId(job))) await attempt(job, () => stepYear(deps, job));
 
-  const versions = new Map(terms.map((term) => [keyOf(term), term.version]));
+  const versions = new Map(terms.map((term) => [jobId(term), term.version]));
   const rounds = Math.ceil(open.length / batch);
   const round = Math.floor(now() / 60_000) % rounds;
   for (const [i, { tenant, id, contract, version }] of open
-    .toSorted((a, b) => keyOf(a).localeCompare(keyOf(b)))
+    .toSorted((a, b) => jobId(a).localeCompare(jobId(b)))
     .entries()) {
-    if (i % rounds !== round && versions.get(keyOf({ tenant, id: contract })) === version) continue;
+    if (i % rounds !== round && versions.get(jobId({ tenant, id: contract })) === version) continue;
     const job = { tenant, id };
     await attempt(job, async () => {
       if ((await isYearStale(deps, job)) || !(await isRunning(job)))

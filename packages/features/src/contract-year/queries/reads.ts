@@ -13,9 +13,9 @@ import { equal, placesOf } from '@perennial/store/archive-index/find';
 import { pageSize } from '@perennial/store/archive-index/row';
 import type { StoreContext } from '@perennial/store/core/context';
 import { reach } from '@perennial/store/core/reach';
+import { tenantKey } from '@perennial/store/core/tenant-key';
 import { roleHolders } from '@perennial/store/identity/holders';
 import { ticketNo } from '@perennial/store/ticket/number';
-import { ticketKey } from '@perennial/store/ticket/row';
 import type { mongo } from 'mongoose';
 import type { PortfolioQuery } from '../model.ts';
 import type { ContractYear } from '../rules.ts';
@@ -138,7 +138,7 @@ export const yearReads = ({ rows, now }: StoreContext) => {
       // The archive has no index by customer, but its column index says which tickets to read.
       for await (const page of rows.archiveIndex.find({ tenant })) {
         const places = placesOf(page, equal('customer', customer), { from: -Infinity, to }, from);
-        const _id = { $in: places.map((place) => ticketKey(tenant, ticketNo(page.page * pageSize + place))) };
+        const _id = { $in: places.map((place) => tenantKey(tenant, ticketNo(page.page * pageSize + place))) };
         const archived: Found[] =
           places.length > 0 ? await recordsOf(rows.archive, { _id, ...filter }, fields) : [];
         found.push(...archived);

@@ -15,11 +15,11 @@ import {
   fieldChangeSchema,
   impactTotalsSchema,
   serviceHoursSchema,
-  versionRefSchema,
 } from '@perennial/feature-kit/http/schemas';
 import { instant, model } from '@perennial/service-kit/response';
 import { fieldErrorSchema } from '@perennial/service-kit/route';
 import { z } from 'zod';
+import { runShape } from '../../run/api/index.ts';
 
 export const contractVersionSchema = model('ContractVersion', {
   version: z.number(),
@@ -33,20 +33,7 @@ export const contractVersionSchema = model('ContractVersion', {
     .describe('It repeats this later amendment, with the changes of the version before it'),
 });
 
-export const impactRunSchema = model('ImpactRun', {
-  id: z.string(),
-  state: z.enum(['done', 'waiting', 'running']),
-  endedAt: instant.optional(),
-  reason: z.enum(['contract-changed', 'calendar-changed']),
-  source: z.string(),
-  contracts: z.array(versionRefSchema),
-  actor: z.string(),
-  total: z.number(),
-  done: z.number(),
-  failed: z.number(),
-  effectiveFrom: instant,
-  startedAt: instant,
-});
+export const impactRunSchema = model('ImpactRun', runShape);
 
 export const impactSchema = model('Impact', {
   items: z.array(deadlineChangeSchema),

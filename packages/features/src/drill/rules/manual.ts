@@ -2,7 +2,7 @@
 
 import { closed } from '@perennial/domain/input/closed';
 import { rule } from '@perennial/domain/input/rule';
-import { text } from '@perennial/domain/record/schema';
+import { text } from '@perennial/domain/input/text';
 import { ticketNumber } from '@perennial/domain/ticket/schema';
 import { isoInstant } from '@perennial/domain/time/schema';
 import { z } from 'zod';

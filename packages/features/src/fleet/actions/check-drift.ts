@@ -8,7 +8,7 @@ import { fleetPage } from '@perennial/store/site/fleet';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endDriftTicket, openDriftTicket } from './drift-ticket.ts';
 
-const keyOf = ({ site, product }: { site: string; product: string }): string => `${site}/${product}`;
+const installationId = ({ site, product }: { site: string; product: string }): string => `${site}/${product}`;
 
 const driftsIn = async ({ store, now }: UseCaseDeps, scope: Scope): Promise<Drift[]> => {
   const sites = await everyItem((page) => fleetPage(store, scope, page, now()));
@@ -34,20 +34,20 @@ const attempt = async (
 const checkTenant = async (deps: UseCaseDeps, tenant: string): Promise<void> => {
   const { drifts } = deps.store;
   const scope: Scope = { tenant, actor: systemActor, requestId: 'drift' };
-  const found = new Map((await driftsIn(deps, scope)).map((drift) => [keyOf(drift), drift]));
-  const known = new Map((await drifts.ofTenant(tenant)).map((drift) => [keyOf(drift), drift]));
+  const found = new Map((await driftsIn(deps, scope)).map((drift) => [installationId(drift), drift]));
+  const known = new Map((await drifts.ofTenant(tenant)).map((drift) => [installationId(drift), drift]));
   for (const old of known.values()) {
-    const isStill = found.get(keyOf(old))?.planned.version === old.version;
+    const isStill = found.get(installationId(old))?.planned.version === old.version;
     if (!isStill && !old.gone)
       await attempt(deps, old, async () => {
         await endDriftTicket(deps, scope, old);
         const gone = { ...old, gone: true };
         await drifts.put(gone);
-        known.set(keyOf(old), gone);
+        known.set(installationId(old), gone);
       });
   }
   for (const drift of found.values()) {
-    const old = known.get(keyOf(drift));
+    const old = known.get(installationId(drift));
     if (old && !old.gone) continue;
     await attempt(deps, drift, async () => {
       const time = (old?.time ?? 0) + 1;

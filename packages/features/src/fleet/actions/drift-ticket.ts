@@ -32,7 +32,7 @@ const words = ({ site, product, installed, planned, state }: Drift): Record<Loca
   };
 };
 
-const keyOf = ({ site, product, planned }: Drift): string => `drift/${site}/${product}/${planned.version}`;
+const driftId = ({ site, product, planned }: Drift): string => `drift/${site}/${product}/${planned.version}`;
 
 /** Opens one ticket each time that a site deviates from its plan. */
 export const openDriftTicket = async (
@@ -41,7 +41,7 @@ export const openDriftTicket = async (
   drift: Drift,
   time: number,
 ): Promise<string> => {
-  const fingerprint = keyOf(drift);
+  const fingerprint = driftId(drift);
   const { site, planned } = drift;
   const { name = site } = (await deps.store.registers.get(scope, 'sites', site)) ?? {};
   return openFinding(deps, scope, {

@@ -1,18 +1,16 @@
-/** The library's sessions as they may stand in the store: by the hash of their token, with which nobody signs in. */
-import { createHash } from 'node:crypto';
+import { textHash } from '@perennial/domain/hash/text';
 import type { DBAdapter, DBTransactionAdapter, Where } from 'better-auth/types';
 
-/** Hex, as our own rows of sessions have it. */
-const hashOf = (token: string): string => createHash('sha256').update(token).digest('hex');
-
 const hashedFields = <T extends object>(fields: T): T =>
-  'token' in fields && typeof fields.token === 'string' ? { ...fields, token: hashOf(fields.token) } : fields;
+  'token' in fields && typeof fields.token === 'string'
+    ? { ...fields, token: textHash(fields.token) }
+    : fields;
 
 /** The same question about hashes, and which token stands behind each of them. */
 const asked = (where: readonly Where[]): { where: Where[]; clear: Map<unknown, string> } => {
   const clear = new Map<unknown, string>();
   const hashed = (token: string): string => {
-    const hash = hashOf(token);
+    const hash = textHash(token);
     clear.set(hash, token);
     return hash;
   };
@@ -44,7 +42,7 @@ const overOperations = (inner: DBTransactionAdapter): DBTransactionAdapter => ({
     if (!isSession(given)) return inner.create<T, R>(given);
     const token: unknown = Reflect.get(given.data, 'token');
     const made = await inner.create<T, R>({ ...given, data: hashedFields(given.data) });
-    return typeof token === 'string' ? restored(made, new Map([[hashOf(token), token]])) : made;
+    return typeof token === 'string' ? restored(made, new Map([[textHash(token), token]])) : made;
   },
   findOne: async (given) => {
     if (!isSession(given)) return inner.findOne(given);

@@ -99,7 +99,7 @@ const isInView = ({ action }: Work, { isMine, isForCustomer }: Assignment, view:
   return action !== 'wait' && (view === 'team' ? !isForCustomer : isMine);
 };
 
-const keyOf = ({ kind, no, action, part }: Work, { owner }: Assignment): string =>
+const workId = ({ kind, no, action, part }: Work, { owner }: Assignment): string =>
   `${kind}/${no}/${action}${part ? `/${part}` : ''}${owner ? `/${owner}` : ''}`;
 
 /** Detects a repeated key. A record's tasks come one after another, so only that record's keys are kept. */
@@ -142,7 +142,7 @@ export const inboxItems = async (
     const dueAt = work.dueAt ?? (work.dueOn ? startOfDay(work.dueOn) + dayMs - 1 : undefined);
     const isFarOff = work.recurs && dueAt !== undefined && dueAt > startOfDay(through) + dayMs;
     const isOver = action === 'attend' && dueAt !== undefined && dueAt + dayMs < now;
-    const key = keyOf(work, assignment);
+    const key = workId(work, assignment);
     const mark = marks?.get(key);
     if (isFarOff || isOver || (mark && mark.until === undefined)) return undefined;
     const wakesAt = mark?.until === undefined ? 0 : snoozeEnd(mark.at, mark.until, dueAt);

@@ -5,7 +5,7 @@ import { wordsForCustomer } from '@perennial/domain/ticket/text-readers';
 import { wordsIn, writerOf } from '@perennial/domain/ticket/turn/rules';
 import type { Work } from '@perennial/feature-kit/record/entry';
 import type { Collections } from '@perennial/store/core/collections';
-import { ticketKey } from '@perennial/store/ticket/row';
+import { tenantKey } from '@perennial/store/core/tenant-key';
 
 type LastMessage = {
   from: 'customer' | 'staff';
@@ -40,7 +40,7 @@ export const lastMessageReader =
   async (tenant: string, work: readonly Work[]): Promise<Map<string, LastMessage>> => {
     const own = work.filter(({ kind }) => kind === 'ticket');
     const eventIds = own.flatMap(({ no, lastSeq }) => (lastSeq ? `ticket/${tenant}/${no}/${lastSeq}` : []));
-    const ticketIds = own.flatMap(({ no, lastSeq }) => (lastSeq ? [] : ticketKey(tenant, no)));
+    const ticketIds = own.flatMap(({ no, lastSeq }) => (lastSeq ? [] : tenantKey(tenant, no)));
     const [written, described] = await Promise.all([
       eventIds.length === 0
         ? []

@@ -11,9 +11,9 @@ import { openStates } from '@perennial/domain/ticket/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { StoreContext } from '@perennial/store/core/context';
 import { atOwnSites } from '@perennial/store/core/reach';
+import { tenantKey } from '@perennial/store/core/tenant-key';
 import { readTicketStaff } from '@perennial/store/register/ticket-staff';
 import { notOfMisfiled, ofSiteContact } from '@perennial/store/ticket/readers';
-import { ticketKey } from '@perennial/store/ticket/row';
 import type { Head } from '../../lookup/queries/platform-entry.ts';
 import type { Contact } from '../rules.ts';
 import { lastMessageReader } from './last-messages.ts';
@@ -143,7 +143,7 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
   async replyDrafts(query: Query): Promise<(Head & { id: string; owner: string | undefined })[]> {
     const drafts = await rows.replyDrafts.find(within(query), { projection: { 'draft.text': 0 } }).toArray();
     if (drafts.length === 0) return [];
-    const ids = drafts.map(({ tenant, no }) => ticketKey(tenant, no));
+    const ids = drafts.map(({ tenant, no }) => tenantKey(tenant, no));
     const tickets = await rows.tickets
       .find({ _id: { $in: ids }, state: { $in: [...openStates] } })
       .project<Head & { assignee?: string }>(fields('assignee'))

@@ -2,6 +2,7 @@
 
 import type { Erasure, ErasureStep, Obstacle } from '@perennial/domain/erasure/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
+import { iso } from '@perennial/domain/time/iso';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
@@ -10,7 +11,6 @@ import { erasurePreviewSchema, erasureSchema } from './responses.ts';
 
 const body = z.strictObject({ reason: reasonText });
 
-const iso = (at: number): string => new Date(at).toISOString();
 const stepOf = ({ at, ...step }: ErasureStep) => ({ ...step, at: iso(at) });
 
 export const viewOf = ({ tenant: _, asked, confirmed, cancelled, doneAt, ...erasure }: Erasure) => ({

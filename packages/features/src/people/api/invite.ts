@@ -4,6 +4,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { isPending } from '@perennial/domain/people/roles';
 import { invitationMs } from '@perennial/domain/people/sign-in';
 import { reasonText } from '@perennial/domain/reason/schema';
+import { iso } from '@perennial/domain/time/iso';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { list } from '@perennial/service-kit/response';
@@ -24,7 +25,6 @@ const body = z.strictObject({
   reason: reasonText,
 });
 
-const iso = (at: number): string => new Date(at).toISOString();
 export const viewOfInvitation = ({ id, person, email, expiresAt }: Link) => ({
   id,
   person,

@@ -5,6 +5,8 @@ import { notFound } from '@perennial/domain/errors';
 import type { RoleGrant } from '@perennial/domain/people/roles';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { isCustomerRole, roles } from '@perennial/domain/scope/rules';
+import { iso } from '@perennial/domain/time/iso';
+import { isoInstant } from '@perennial/domain/time/schema';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { list } from '@perennial/service-kit/response';
@@ -15,18 +17,16 @@ import { auditPeriodField, auditPeriodOf } from '../../audit-grant/api/index.ts'
 import { findPerson } from './find.ts';
 import { roleGrantSchema } from './responses.ts';
 
-const instant = z.iso.datetime({ offset: true }).transform((iso) => Date.parse(iso));
 const grantBody = z.strictObject({
   role: z.enum(roles),
-  from: instant.optional(),
-  expiresAt: instant,
+  from: isoInstant.optional(),
+  expiresAt: isoInstant,
   period: auditPeriodField,
   reason: reasonText,
 });
 const revokeBody = z.strictObject({ reason: reasonText });
 const longestMs = 366 * 86_400_000;
 
-const iso = (at: number): string => new Date(at).toISOString();
 export const viewOfGrant = ({ from, expiresAt, revokedAt, ...grant }: RoleGrant) => ({
   ...grant,
   from: iso(from),

@@ -1,8 +1,8 @@
 /** The queries of problems that the record kit and the ticket repository do not offer. Each is over one vendor. */
 import type { Span } from '@perennial/domain/freeze/rules';
 import type { StoreContext } from '@perennial/store/core/context';
+import { tenantKey } from '@perennial/store/core/tenant-key';
 import { notRefiled } from '@perennial/store/ticket/readers';
-import { ticketKey } from '@perennial/store/ticket/row';
 import { type IncidentSource, incidentOf } from '../rules/steps.ts';
 import type { Incident, Problem } from '../rules.ts';
 
@@ -47,12 +47,12 @@ export const problemReads = ({ rows }: StoreContext) => {
 
     /** As their tickets are now: triage may have changed a module or class since they were linked. */
     incidentsOf: ({ tenant, incidents: linked }: Problem): Promise<Incident[]> =>
-      incidents({ _id: { $in: linked.map(({ no }) => ticketKey(tenant, no)) } }),
+      incidents({ _id: { $in: linked.map(({ no }) => tenantKey(tenant, no)) } }),
 
     /** Its tickets that were cancelled, or taken for an outage and lowered, before anybody worked on them. */
     falseAlarmsOf: ({ tenant, incidents: linked }: Problem): Promise<Incident[]> =>
       incidents({
-        '_id': { $in: linked.map(({ no }) => ticketKey(tenant, no)) },
+        '_id': { $in: linked.map(({ no }) => tenantKey(tenant, no)) },
         'record.milestones.respondedAt': { $exists: false },
         'record.milestones.workaroundAt': { $exists: false },
         '$or': [

@@ -14,7 +14,7 @@ export type Vocabulary = {
 
 type Term = { code: string; names: readonly unknown[] };
 
-const keyOf = (text: string): string => plainName(halfWidth(text));
+const normalizedWord = (text: string): string => plainName(halfWidth(text));
 
 /** A code wins over a name. */
 export const vocabularyOf = (terms: readonly Term[]): Vocabulary => {
@@ -23,12 +23,12 @@ export const vocabularyOf = (terms: readonly Term[]): Vocabulary => {
   for (const { code, names } of terms)
     for (const name of names)
       if (typeof name === 'string')
-        byName.set(keyOf(name), (byName.get(keyOf(name)) ?? new Set<string>()).add(code));
+        byName.set(normalizedWord(name), (byName.get(normalizedWord(name)) ?? new Set<string>()).add(code));
   return {
     codes: [...codes],
     find: (text) => {
       const code = [text, halfWidth(text).trim().toLowerCase()].find((one) => codes.has(one));
-      return code === undefined ? [...(byName.get(keyOf(text)) ?? [])] : [code];
+      return code === undefined ? [...(byName.get(normalizedWord(text)) ?? [])] : [code];
     },
   };
 };

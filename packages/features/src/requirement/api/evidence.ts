@@ -1,5 +1,5 @@
 import { closed } from '@perennial/domain/input/closed';
-import { text } from '@perennial/domain/record/schema';
+import { text } from '@perennial/domain/input/text';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';

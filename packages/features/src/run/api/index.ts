@@ -1,1 +1,2 @@
+export { runShape } from './responses.ts';
 export { impactView, runView } from './view.ts';

@@ -2,11 +2,9 @@ import { deadlineChangeSchema, versionRefSchema } from '@perennial/feature-kit/h
 import { instant, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 
-export const recalculationSchema = model('Recalculation', {
+export const runShape = {
   id: z.string(),
   state: z.enum(['done', 'waiting', 'running']),
-  nextCursor: z.string().optional(),
-  items: z.array(deadlineChangeSchema),
   endedAt: instant.optional(),
   reason: z.enum(['contract-changed', 'calendar-changed']),
   source: z.string(),
@@ -17,4 +15,10 @@ export const recalculationSchema = model('Recalculation', {
   failed: z.number(),
   effectiveFrom: instant,
   startedAt: instant,
+};
+
+export const recalculationSchema = model('Recalculation', {
+  ...runShape,
+  nextCursor: z.string().optional(),
+  items: z.array(deadlineChangeSchema),
 });

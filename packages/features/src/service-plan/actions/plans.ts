@@ -72,7 +72,7 @@ export const listPlans = async (store: Store, scope: Scope): Promise<ServicePlan
   return [...new Map([...builtInPlans(), ...items].map((plan) => [plan.id, plan])).values()];
 };
 
-const keyOf = (name: string): string =>
+const normalizedName = (name: string): string =>
   halfWidth(name)
     .toLowerCase()
     .replaceAll(/\s/g, '')
@@ -81,7 +81,9 @@ const keyOf = (name: string): string =>
 /** By id or name; 金牌服务 is the plan 金牌. */
 export const planNamed = (plans: readonly ServicePlan[], text: string): ServicePlan | undefined =>
   plans.find(({ id }) => id === text) ??
-  plans.find(({ id, name, nameZh = name }) => [id, name, nameZh].map(keyOf).includes(keyOf(text)));
+  plans.find(({ id, name, nameZh = name }) =>
+    [id, name, nameZh].map(normalizedName).includes(normalizedName(text)),
+  );
 
 export const findPlan = async (store: Store, scope: Scope, text: string): Promise<ServicePlan> => {
   const plans = await listPlans(store, scope);

@@ -4,6 +4,7 @@ import { overlapsPeriod } from '@perennial/domain/access/period';
 import { rule } from '@perennial/domain/input/rule';
 import type { TrainingRecord } from '@perennial/domain/people/roles';
 import { registerId } from '@perennial/domain/register/schema';
+import { isoInstant } from '@perennial/domain/time/schema';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { list, present } from '@perennial/service-kit/response';
@@ -13,14 +14,13 @@ import type { Routes } from '../../api-deps.ts';
 import { recordAttendance } from '../actions/attendance.ts';
 import { recordSchema } from './index.ts';
 
-const instant = z.iso.datetime({ offset: true }).transform((iso) => Date.parse(iso));
 const body = z
   .strictObject({
     person: registerId,
     course: registerId,
     version: z.string().trim().min(1).max(40),
-    date: instant,
-    expiresAt: instant,
+    date: isoInstant,
+    expiresAt: isoInstant,
   })
   .refine((record) => record.expiresAt > record.date, {
     path: ['expiresAt'],

@@ -25,7 +25,7 @@ export const isHeader = (first: Row, rest: readonly Row[]): boolean => {
   return aboveNumbers.some(isUsualName) || (aboveNumbers.length > 0 && names.filter(isUsualName).length > 1);
 };
 
-const keyOf = (row: Row): string =>
+const headerText = (row: Row): string =>
   JSON.stringify(row.map((cell) => cell.trim().replace(unnamed, '').toLowerCase()));
 
-export const sameHeader = (one: Row, other: Row): boolean => keyOf(one) === keyOf(other);
+export const sameHeader = (one: Row, other: Row): boolean => headerText(one) === headerText(other);

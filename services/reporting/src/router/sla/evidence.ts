@@ -1,5 +1,6 @@
+import { iso } from '@perennial/domain/time/iso';
 import { evidence as evidenceOf } from '../../sla/evidence.ts';
-import { iso, isoOrNull } from '../../views/instant.ts';
+import { isoOrNull } from '../../views/instant.ts';
 import { evidenceInput } from '../inputs.ts';
 import { procedureFor } from '../trpc.ts';
 

@@ -1,7 +1,7 @@
+import { iso } from '@perennial/domain/time/iso';
 import { boardOf } from '../../board/board.ts';
 import { loadOpen } from '../../board/load.ts';
 import { cardsOf } from '../../views/cards.ts';
-import { iso } from '../../views/instant.ts';
 import { boardInput } from '../inputs.ts';
 import { procedureFor } from '../trpc.ts';
 

@@ -1,8 +1,8 @@
 import { openStates, type TicketStateName } from '@perennial/domain/ticket/rules';
+import { iso } from '@perennial/domain/time/iso';
 import { byTimeToBreach } from '../../board/board.ts';
 import { loadOpen } from '../../board/load.ts';
 import { cardsOf } from '../../views/cards.ts';
-import { iso } from '../../views/instant.ts';
 import { dueInput } from '../inputs.ts';
 import { procedureFor } from '../trpc.ts';
 

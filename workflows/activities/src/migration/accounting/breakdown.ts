@@ -16,8 +16,7 @@ import {
 import { significantDecimals } from '@perennial/domain/migration/reconciliation/explain';
 import type { Origin } from '@perennial/domain/migration/reconciliation/origins';
 import type { ReportTotal } from '@perennial/domain/migration/report/rules';
-import type { MeasuredTotal } from '@perennial/domain/migration/report/totals';
-import { compareTotal, maxTotalRows } from '@perennial/domain/migration/report/totals';
+import { compareTotal, type MeasuredTotal, maxTotalRows } from '@perennial/domain/migration/report/totals';
 import type { Field } from '@perennial/domain/migration/row/rules';
 import {
   amountText,
@@ -83,11 +82,11 @@ const labelsOf = async (
   const mapped = await targetValuesOf(counted.run, entry, column);
   const inTarget = new Map(mapped.map(([code, value]) => [comparable(code), value]));
   const names = await namesOf(counted, column);
-  const keyOf = (code: Field | undefined): string => comparable(inTarget.get(comparable(code)) ?? code);
+  const targetCode = (code: Field | undefined): string => comparable(inTarget.get(comparable(code)) ?? code);
   const spellings = new Map(codes.map((code) => [comparable(code), code]));
   const groups = Map.groupBy(
     [...spellings.values()].filter((code) => typeof code === 'string'),
-    keyOf,
+    targetCode,
   );
   const named = (code: string): string => {
     const name = names.get(comparable(code));
@@ -95,7 +94,7 @@ const labelsOf = async (
   };
   const labelOf = (key: string): string | undefined => groups.get(key)?.map(named).join(', ');
   return {
-    source: (code) => labelOf(keyOf(code)) ?? null,
+    source: (code) => labelOf(targetCode(code)) ?? null,
     target: (value) => labelOf(comparable(value)) ?? (typeof value === 'string' ? value : null),
   };
 };

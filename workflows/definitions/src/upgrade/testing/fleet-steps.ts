@@ -7,7 +7,7 @@ import { divide, type PlannedWave } from '@perennial/domain/upgrade/waves/rules'
 import { paceOf, rolloutEnd, type WaveToTime } from '@perennial/domain/upgrade/waves/schedule';
 import { always, minute } from '../../site-upgrade/testing/play.ts';
 import { hasBegun } from '../draft.ts';
-import { keyOf } from '../results.ts';
+import { stepKey } from '../results.ts';
 import type { ReducerEvent, StepAnswer, StepName } from '../state.ts';
 import type { Options, World } from './fleet-world.ts';
 
@@ -29,7 +29,7 @@ export const fleetSteps = (
 
   const answerStep = (name: StepName, taken: ReadonlySet<string>): void => {
     const scripted = step?.(name);
-    const key = keyOf(world.run, name);
+    const key = stepKey(world.run, name);
     if (scripted instanceof Error) {
       dispatch({ type: 'failed', key, reason: scripted.message });
       return;

@@ -15,7 +15,7 @@ import { insertSql } from './insert-sql.ts';
 import { type Delivery, liveDeliveries } from './ledger.ts';
 import { readBack } from './read-back.ts';
 import { orphans } from './references.ts';
-import { exactly, keyOf, type Layout, normalKey, selectRows } from './rows.ts';
+import { exactly, type Layout, normalKey, rowKey, selectRows } from './rows.ts';
 import type { Session } from './session.ts';
 import { logTable, triggerMethods } from './triggers.ts';
 import { tableNamed } from './write.ts';
@@ -31,7 +31,7 @@ const rowsWithKeys = async (session: Session, layout: Layout, keys: Batch): Prom
   for (const where of exactly(layout, keys))
     for await (const rows of selectRows(session, layout, where))
       for (const row of rows) {
-        const key = wanted.get(normal(keyOf(layout, row)));
+        const key = wanted.get(normal(rowKey(layout, row)));
         if (key !== undefined) found.set(key, row);
       }
   return found;
@@ -77,7 +77,7 @@ const push = async (session: Session, run: string, { number, removed, added }: P
     await recordChanged(
       session,
       delivery,
-      stored.map((row) => ({ key: keyOf(delivery, row), row })),
+      stored.map((row) => ({ key: rowKey(delivery, row), row })),
       'migration',
     );
   }
@@ -147,7 +147,7 @@ const writesOf = (session: Session, deliveries: readonly Delivery[]): Writes => 
       .filter((key) => !unlisted.has(key))
       .map((key) => {
         const row = found.get(key);
-        return { key: row === undefined ? key : keyOf(delivery, row), row };
+        return { key: row === undefined ? key : rowKey(delivery, row), row };
       });
     await recordChanged(session, delivery, changed, 'user');
     return asMirrored(delivery, table, found.values());

@@ -11,9 +11,9 @@ import { insertSql } from './insert-sql.ts';
 import {
   covering,
   exactly,
-  keyOf,
   type Layout,
   normalKey,
+  rowKey,
   select,
   selectRows,
   withoutDigest,
@@ -99,7 +99,7 @@ const refusal = async (into: Into, row: string, error: SourceError): Promise<Pro
   const named = layout.columns.findIndex(
     ({ name }) => reason.endsWith(`'${name}'`) || reason.endsWith(ident(name)),
   );
-  const params = { table, key: shown(keyOf(layout, row)), value: shown(fields[named] ?? row), reason };
+  const params = { table, key: shown(rowKey(layout, row)), value: shown(fields[named] ?? row), reason };
   return collided ?? { table, kind: 'refused', text: explained('deliver.refused', params) };
 };
 
@@ -147,14 +147,14 @@ const storedRows = async (
 ): Promise<(string | undefined)[]> => {
   if (layout.keys === 0) return (await Array.fromAsync(selectRows(session, layout, 'TRUE'))).flat();
   const normal = normalKey(layout);
-  const keys = sent.map((row) => keyOf(layout, row));
+  const keys = sent.map((row) => rowKey(layout, row));
   const stored = new Array<string | undefined>(sent.length);
   let places: Map<string, number> | undefined;
   let next = 0;
   for (const where of (isScattered ? exactly : covering)(layout, keys))
     for await (const rows of selectRows(session, layout, where))
       for (const row of rows) {
-        const key = keyOf(layout, row);
+        const key = rowKey(layout, row);
         // Both servers usually sort alike, which saves the map.
         if (key !== keys[next]) places ??= new Map(keys.map((one, i) => [normal(one), i]));
         const place = key === keys[next] ? next : places?.get(normal(key));
@@ -179,7 +179,7 @@ const comparer = ({ table: { name: table }, layout }: Into) => {
       return {
         table,
         kind: 'altered',
-        text: explained('deliver.keyAltered', { table, key: shown(keyOf(layout, sent)) }),
+        text: explained('deliver.keyAltered', { table, key: shown(rowKey(layout, sent)) }),
       };
     const stored = withoutDigest(layout, found);
     if (stored === sent || (stored[sent.length] === '\t' && stored.slice(0, sent.length) === sent))
@@ -189,7 +189,7 @@ const comparer = ({ table: { name: table }, layout }: Into) => {
     if (i === -1) return undefined;
     const text = explained('deliver.altered', {
       column: `${table}.${layout.columns[i]?.name}`,
-      key: shown(keyOf(layout, sent)),
+      key: shown(rowKey(layout, sent)),
       value: shown(before[i] ?? ''),
       stored: shown(after[i] ?? ''),
     });

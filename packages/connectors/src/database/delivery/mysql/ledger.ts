@@ -6,7 +6,7 @@ import { loadHash } from '../../checksum/bucket-sums.ts';
 import type { Batch, Part } from '../port.ts';
 import { changedKeys, changedRows, type Listed } from './changed-rows.ts';
 import { unlessDenied } from './describe.ts';
-import { keyOf, type Layout } from './rows.ts';
+import { type Layout, rowKey } from './rows.ts';
 import { hasCode, type Session } from './session.ts';
 import { quoted } from './values.ts';
 
@@ -102,7 +102,7 @@ export const recordBatch = async ({ query }: Session, delivery: Delivery, rows: 
   const { h64 } = await loadHash();
   const hashes = new DataView(new ArrayBuffer(rows.length * 8));
   for (const [i, row] of rows.entries()) hashes.setBigUint64(i * 8, h64(row));
-  const keys = quoted(rows.map((row) => keyOf(delivery, row)).join('\n'));
+  const keys = quoted(rows.map((row) => rowKey(delivery, row)).join('\n'));
   await query(
     `INSERT INTO perennial_delivered_rows VALUES (${delivery.id}, ${delivery.rows}, ${keys}, x'${Buffer.from(hashes.buffer).toString('hex')}')`,
   );

@@ -4,7 +4,7 @@ import { loadHash } from '../../checksum/bucket-sums.ts';
 import type { Batch, ReadBack } from '../port.ts';
 import type { Listed } from './changed-rows.ts';
 import { type Delivery, listedRows } from './ledger.ts';
-import { covering, exactly, keyOf, normalKey, selectRows } from './rows.ts';
+import { covering, exactly, normalKey, rowKey, selectRows } from './rows.ts';
 import type { Session } from './session.ts';
 
 /** `found`: how often each key is in the table, which may be more often than it was delivered. */
@@ -22,7 +22,7 @@ export async function* presentRows(
     for (const where of (isScattered ? exactly : covering)(delivery, [...listed.keys()]))
       for await (const rows of selectRows(session, delivery, `${where} ${filter}`))
         for (const row of rows) {
-          const key = keyOf(delivery, row);
+          const key = rowKey(delivery, row);
           const entry = listed.get(key);
           if (!entry) continue;
           const copies = (present.found.get(key) ?? 0) + 1;
@@ -84,7 +84,7 @@ export const readBack = async (
       locking ? 'LOCK IN SHARE MODE' : '',
     )) {
       for (const row of rows) {
-        const key = keyOf(delivery, row);
+        const key = rowKey(delivery, row);
         if (listed.get(key)?.hash !== h64(row)) note('changed', key, 1);
       }
       for (const [key, { copies }] of listed) {
@@ -102,7 +102,7 @@ export async function* untouchedRows(session: Session, delivery: Delivery): Asyn
   const { h64 } = await loadHash();
   for await (const { listed, rows } of presentRows(session, delivery))
     yield rows.filter((row) => {
-      const entry = listed.get(keyOf(delivery, row));
+      const entry = listed.get(rowKey(delivery, row));
       return entry?.changedBy !== 'user' && entry?.hash === h64(row);
     });
 }

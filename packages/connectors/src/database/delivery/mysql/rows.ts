@@ -1,8 +1,7 @@
 /** Reads, inserts and addresses the rows of one table. */
 import { linesOf } from '../../mysql/block-lines.ts';
 import { ident } from '../../mysql/identifier.ts';
-import type { CatalogColumn } from '../../mysql/kinds.ts';
-import { kindOf } from '../../mysql/kinds.ts';
+import { type CatalogColumn, kindOf } from '../../mysql/kinds.ts';
 import { type FieldReader, readRow } from '../../mysql/row-block.ts';
 import { streamRows } from '../../mysql/stream-rows.ts';
 import { encodeLine } from '../../postgres/copy-text/encode.ts';
@@ -44,7 +43,7 @@ export const selectRows = (session: Session, layout: Layout, where: string): Asy
 export const withoutDigest = ({ keys }: Layout, row: string): string =>
   keys === 0 ? row.slice(row.indexOf('\t') + 1) : row;
 
-export const keyOf = ({ keys }: Layout, row: string): string => {
+export const rowKey = ({ keys }: Layout, row: string): string => {
   let end = row.indexOf('\t');
   for (let i = 1; i < keys; i++) end = row.indexOf('\t', end + 1);
   return end === -1 ? row : row.slice(0, end);

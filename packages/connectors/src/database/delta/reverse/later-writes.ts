@@ -5,6 +5,7 @@
 import type { LaterWriteState } from '@perennial/domain/migration/back/rules';
 import type { Rejection } from '@perennial/domain/migration/row/rules';
 import type pg from 'pg';
+import { names } from '../../postgres/names.ts';
 import { textRows } from '../../postgres/session.ts';
 
 const ddl = `
@@ -54,11 +55,6 @@ export type LaterWrite = {
   notedAt: string;
 };
 export type Noted = Omit<LaterWrite, 'name' | 'notedAt'>;
-
-const listOf = (json: string | null | undefined): string[] => {
-  const list: unknown = JSON.parse(json ?? '[]');
-  return Array.isArray(list) ? list.map(String) : [];
-};
 
 /** Keeps one entry per row, with the outcome of its latest write. */
 export const recordWrites = async (
@@ -111,7 +107,7 @@ export const listLaterWrites = async (
   );
   return rows.map(([of, key, is, reasons, places, notedAt]) => ({
     name: of ?? '',
-    key: listOf(key),
+    key: names(key),
     state: is === 'held' || is === 'listed' ? is : 'carried',
     reasons: JSON.parse(reasons ?? '[]'),
     places: JSON.parse(places ?? '[]'),

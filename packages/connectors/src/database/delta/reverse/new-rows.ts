@@ -4,7 +4,7 @@ import type pg from 'pg';
 import { rowsWith } from '../target-rows.ts';
 import { json, type ReverseTable } from './reverse-table.ts';
 
-const keyOf = (row: TargetRow, columns: readonly string[], by: readonly string[]): string =>
+const keyJson = (row: TargetRow, columns: readonly string[], by: readonly string[]): string =>
   json(by.map((name) => row[columns.indexOf(name)] ?? ''));
 
 /** Reads the new system's current rows with their split rows, by JSON key. */
@@ -20,12 +20,12 @@ export const newRowsOf = async (
     const found = await rowsWith(client, { schema, table, columns, by: parent, shape }, keys);
     parts.set(
       table,
-      Map.groupBy(found, (row) => keyOf(row, columns, parent)),
+      Map.groupBy(found, (row) => keyJson(row, columns, parent)),
     );
   }
   return new Map(
     rows.map((row) => {
-      const key = keyOf(row, main.columns, main.key);
+      const key = keyJson(row, main.columns, main.key);
       const own = splits.map(({ table }): [string, TargetRow[]] => [table, parts.get(table)?.get(key) ?? []]);
       return [key, { row, splits: new Map(own) }];
     }),

@@ -1,10 +1,7 @@
 /** Combines several change sources, each for different tables of one database. */
-import type { ChangeBatch, ChangeSource } from '../ports.ts';
 
-const listOf = (json: string): string[] => {
-  const list: unknown = JSON.parse(json);
-  return Array.isArray(list) ? list.map(String) : [];
-};
+import { names } from '../../postgres/names.ts';
+import type { ChangeBatch, ChangeSource } from '../ports.ts';
 
 const oldest = (batches: readonly ChangeBatch[], of: 'lagMs' | 'lagBytes') => {
   const known = batches.flatMap((batch) => batch[of] ?? []);
@@ -18,7 +15,7 @@ export const joined = (sources: readonly ChangeSource[]): ChangeSource => {
     for (const source of sources) await work(source);
   };
   const told = async (json: string, ask: (source: ChangeSource, text: string) => Promise<void>) => {
-    const list = listOf(json);
+    const list = names(json);
     for (const [i, source] of sources.entries()) await ask(source, list[i] ?? '');
   };
   return {

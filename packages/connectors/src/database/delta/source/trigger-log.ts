@@ -45,7 +45,7 @@ export const changeLogTable = (name: string): string => `perennial_change_${name
 export const triggerName = (name: string, table: string, event: string): string =>
   `perennial_${name}_${hash('sha256', table).slice(0, 10)}_${event}`;
 
-const keyOf = (json: string | null | undefined): string[] => {
+const keyValues = (json: string | null | undefined): string[] => {
   const key: unknown = JSON.parse(json ?? '[]');
   return Array.isArray(key) ? key.map(String) : [];
 };
@@ -60,7 +60,7 @@ export const parseEntries = (
     notes: rows.map(([id, table, key, op]) => ({
       id: id ?? '',
       table: table ?? '',
-      key: keyOf(key),
+      key: keyValues(key),
       op: opOf(op),
     })),
     ...(oldest === undefined ? {} : { lagMs: Math.max(0, Number(oldest[4])) }),

@@ -6,11 +6,11 @@
 import { z } from 'zod';
 import { causedBy } from '../../../entitlement/schema.ts';
 import { rule } from '../../../input/rule.ts';
+import { text } from '../../../input/text.ts';
 import { reasonText } from '../../../reason/schema.ts';
 import { isLimited } from '../rules.ts';
 import type { MigrationCommandBodies, MigrationCommandName } from './rules.ts';
 
-const text = (max: number) => z.string().trim().min(1).max(max);
 const note = text(1_000).optional();
 /** As the plan names it. */
 const table = text(200);

@@ -2,9 +2,9 @@
 
 import { z } from 'zod';
 import { causedBy } from '../../../entitlement/schema.ts';
+import { text } from '../../../input/text.ts';
 import { reasonText } from '../../../reason/schema.ts';
 
-const text = (max: number) => z.string().trim().min(1).max(max);
 const note = text(1_000).optional();
 
 export const upgradeBodies = {

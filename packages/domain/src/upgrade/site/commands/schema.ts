@@ -3,9 +3,8 @@
 import { z } from 'zod';
 import { causedBy } from '../../../entitlement/schema.ts';
 import { rule } from '../../../input/rule.ts';
+import { text } from '../../../input/text.ts';
 import { reasonText } from '../../../reason/schema.ts';
-
-const text = (max: number) => z.string().trim().min(1).max(max);
 
 export const siteBodies = {
   'skip': z.strictObject({ reason: reasonText }),

@@ -43,13 +43,15 @@ const kinds = {
 
 export type DayKind = keyof typeof kinds;
 
-const keyOf = (word: string): string =>
+const normalizedWord = (word: string): string =>
   halfWidth(word)
     .toLowerCase()
     .replaceAll(/[\s_()-]/g, '');
 
 export const kindOf = (word: string): DayKind | undefined =>
-  (['holiday', 'make-up'] as const).find((kind) => kinds[kind].some((one) => keyOf(one) === keyOf(word)));
+  (['holiday', 'make-up'] as const).find((kind) =>
+    kinds[kind].some((one) => normalizedWord(one) === normalizedWord(word)),
+  );
 
 export const kindWords = 'holiday, 放假, 法定节假日, make-up, 补班, 调休上班';
 

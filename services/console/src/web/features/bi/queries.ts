@@ -31,12 +31,12 @@ export const searchOf = (filters: Record<string, string | undefined>): string =>
 
 type Question = Pick<Chart, 'metric' | 'version' | 'by' | 'filters'>;
 
-const keyOf = ({ metric, version, by, filters }: Question): string =>
+const questionKey = ({ metric, version, by, filters }: Question): string =>
   JSON.stringify({ metric, version, by, filters, kind: 'table' });
 
 /** Moving, resizing or renaming a chart does not query the ERP again. While a new view loads, the site's last one stays. */
 export const useFigures = (view: View, charts: readonly Question[], enabled = true) => {
-  const keys = [...new Set(charts.map(keyOf))].sort();
+  const keys = [...new Set(charts.map(questionKey))].sort();
   const query = useQuery({
     queryKey: ['bi', 'figures', view.site, view, keys],
     queryFn: async ({ signal }) => {
@@ -52,5 +52,8 @@ export const useFigures = (view: View, charts: readonly Question[], enabled = tr
     retry: false,
     refetchOnWindowFocus: false,
   });
-  return { query, figureOf: (chart: Question): DatedFigure | undefined => query.data?.byKey[keyOf(chart)] };
+  return {
+    query,
+    figureOf: (chart: Question): DatedFigure | undefined => query.data?.byKey[questionKey(chart)],
+  };
 };

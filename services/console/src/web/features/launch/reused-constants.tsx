@@ -9,13 +9,13 @@ import { FieldsForm } from '../../parts/form/form.tsx';
 import type { WrittenPlan } from './mapping/tables.ts';
 
 /** Columns of one name with one value are asked for once. */
-const keyOf = ({ to, value }: ColumnPlan): string | undefined =>
+const constantKey = ({ to, value }: ColumnPlan): string | undefined =>
   'constant' in value && value.constant !== null ? `${to} = ${value.constant}` : undefined;
 
 export const constantsIn = (text: string): ColumnPlan[] => {
   const { tables = [] } = readYaml(text) as WrittenPlan;
-  const all = tables.flatMap(({ columns = [] }) => columns).filter(keyOf);
-  return [...new Map(all.map((one) => [keyOf(one), one])).values()];
+  const all = tables.flatMap(({ columns = [] }) => columns).filter(constantKey);
+  return [...new Map(all.map((one) => [constantKey(one), one])).values()];
 };
 
 export const ReusedConstants = ({ text, onDone }: { text: string; onDone: (text: string) => void }) => {
@@ -38,7 +38,7 @@ export const ReusedConstants = ({ text, onDone }: { text: string; onDone: (text:
   const withValues = async (values: Values): Promise<string> => {
     const plan = readYaml(text) as WrittenPlan;
     const answered = (column: ColumnPlan): ColumnPlan => {
-      const at = constants.findIndex((one) => keyOf(one) === keyOf(column));
+      const at = constants.findIndex((one) => constantKey(one) === constantKey(column));
       return at < 0 ? column : { ...column, value: { constant: values[`constant${at}`] ?? '' } };
     };
     const tables = plan.tables?.map((one) =>

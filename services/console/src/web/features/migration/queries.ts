@@ -15,7 +15,7 @@ import { readAgain } from '../../api/refetch.ts';
 
 export type { Migration, MigrationDetail, MigrationProgress, QuarantinedRow };
 
-const keyOf = (no: string) => ['migration', no] as const;
+const migrationKey = (no: string) => ['migration', no] as const;
 
 export const useMigrations = (query: Query<'get', '/v1/migrations'>) =>
   usePagedList({
@@ -26,26 +26,26 @@ export const useMigrations = (query: Query<'get', '/v1/migrations'>) =>
 
 export const runQuery = (no: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'record'],
+    queryKey: [...migrationKey(no), 'record'],
     queryFn: ({ signal }) => api.get('/v1/migrations/{no}', { params: { no }, signal }),
   });
 
 export const planQuery = (no: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'plan'],
+    queryKey: [...migrationKey(no), 'plan'],
     queryFn: ({ signal }) => api.get('/v1/migrations/{no}/plan', { params: { no }, signal }),
   });
 
 export const reportQuery = (no: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'report'],
+    queryKey: [...migrationKey(no), 'report'],
     queryFn: ({ signal }) => api.get('/v1/migrations/{no}/report', { params: { no }, signal }),
   });
 
 /** A worker reads these rows from the database, so they are cached for a minute. */
 export const useHeldRows = (no: string, query: Query<'get', '/v1/migrations/{no}/quarantine'>) =>
   usePagedList({
-    queryKey: [...keyOf(no), 'quarantine', query],
+    queryKey: [...migrationKey(no), 'quarantine', query],
     fetchPage: (position, signal) =>
       api.get('/v1/migrations/{no}/quarantine', {
         params: { no },
@@ -76,7 +76,7 @@ export const useMigrationCommand = (no: string) => {
       idempotencyKey,
       ifMatch,
     });
-    await client.invalidateQueries({ queryKey: keyOf(no) });
+    await client.invalidateQueries({ queryKey: migrationKey(no) });
     return result;
   };
 };

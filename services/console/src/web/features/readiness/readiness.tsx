@@ -25,7 +25,7 @@ const readinessQuery = (of: 'customers' | 'sites', id: string) =>
     staleTime: 0,
   });
 
-const keyOf = ({ need, site, role }: Gap): string => `${need} ${site} ${role}`;
+const gapKey = ({ need, site, role }: Gap): string => `${need} ${site} ${role}`;
 
 type LineProps = { gap: Gap; of: Result; namesSite: boolean; note?: string };
 
@@ -86,7 +86,7 @@ export const Readiness = ({ customer, site }: { customer: string; site?: string 
     >
       {gaps.slice(0, limit).map((gap) => (
         <GapLine
-          key={keyOf(gap)}
+          key={gapKey(gap)}
           gap={gap}
           of={data}
           namesSite={!site}
@@ -120,7 +120,7 @@ export const Prerequisites = ({ service, sites }: { service: Service; sites: rea
       .flatMap((of) =>
         of.gaps
           .filter((gap) => gap.services.includes(service))
-          .map((gap) => [keyOf(gap), { gap, of }] as const),
+          .map((gap) => [gapKey(gap), { gap, of }] as const),
       ),
   );
   if (lines.size === 0) return null;

@@ -10,17 +10,17 @@ import { plansKey } from './plan/query.ts';
 
 export type { ClockExplanation, TicketDetail, TimelineEvent };
 
-const keyOf = (no: string) => ['ticket', no] as const;
+const ticketKey = (no: string) => ['ticket', no] as const;
 
 export const ticketQuery = (no: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'record'],
+    queryKey: [...ticketKey(no), 'record'],
     queryFn: ({ signal }) => api.get('/v1/tickets/{no}', { params: { no }, signal }),
   });
 
 export const timelineQuery = (no: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'timeline'],
+    queryKey: [...ticketKey(no), 'timeline'],
     queryFn: ({ signal }) =>
       fetchAllPages((page) =>
         api.get('/v1/tickets/{no}/timeline', { params: { no }, query: { limit: 500, ...page }, signal }),
@@ -30,7 +30,7 @@ export const timelineQuery = (no: string) =>
 /** A delivery is no event of the ticket, so the live updates do not announce it. */
 export const deliveriesQuery = (no: string, updatedAt: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'deliveries'],
+    queryKey: [...ticketKey(no), 'deliveries'],
     queryFn: ({ signal }) =>
       api.get('/v1/tickets/{no}/deliveries', { params: { no }, headers: background, signal }),
     // The newest event's messages are queued a moment after it.
@@ -43,7 +43,7 @@ export const deliveriesQuery = (no: string, updatedAt: string) =>
 /** Saving a draft is no event of the ticket, and usually happens while another window has the focus. */
 export const replyDraftsQuery = (no: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'reply-drafts'],
+    queryKey: [...ticketKey(no), 'reply-drafts'],
     queryFn: ({ signal }) =>
       api.get('/v1/tickets/{no}/reply-drafts', { params: { no }, headers: background, signal }),
     staleTime: 0,
@@ -52,7 +52,7 @@ export const replyDraftsQuery = (no: string) =>
 
 export const explanationQuery = (no: string, clock: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'explanation', clock],
+    queryKey: [...ticketKey(no), 'explanation', clock],
     queryFn: ({ signal }) =>
       api.get('/v1/tickets/{no}/explain', { params: { no }, query: { clock }, signal }),
   });
@@ -82,7 +82,7 @@ type Command = {
 export const useTicketCommand = (no: string) => {
   const client = useQueryClient();
   return useMutation({
-    mutationKey: keyOf(no),
+    mutationKey: ticketKey(no),
     mutationFn: ({ command, body, key, ifMatch }: Command) =>
       postDynamicForm(`/v1/tickets/{no}/${command}`, { params: { no }, body, idempotencyKey: key, ifMatch }),
     onSettled: (_, error) => {
@@ -99,6 +99,6 @@ export const useTicketCommand = (no: string) => {
 
 export const useOutgoing = (no: string): Outgoing | undefined =>
   useMutationState({
-    filters: { mutationKey: keyOf(no), status: 'pending' },
+    filters: { mutationKey: ticketKey(no), status: 'pending' },
     select: ({ state }) => (state.variables as Command).outgoing,
   }).find(Boolean);

@@ -10,7 +10,7 @@ import { readAgain } from '../../api/refetch.ts';
 
 export type { SiteUpgrade, UpgradeDetail };
 
-const keyOf = (no: string) => ['upgrade', no] as const;
+const upgradeKey = (no: string) => ['upgrade', no] as const;
 
 export const useUpgrades = (query: Query<'get', '/v1/upgrades'>) =>
   usePagedList({
@@ -21,20 +21,20 @@ export const useUpgrades = (query: Query<'get', '/v1/upgrades'>) =>
 
 export const upgradeQuery = (no: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'record'],
+    queryKey: [...upgradeKey(no), 'record'],
     queryFn: ({ signal }) => api.get('/v1/upgrades/{no}', { params: { no }, signal }),
   });
 
 export const upgradePlanQuery = (no: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'plan'],
+    queryKey: [...upgradeKey(no), 'plan'],
     queryFn: ({ signal }) => api.get('/v1/upgrades/{no}/plan', { params: { no }, signal }),
   });
 
 /** A wave has at most 50 sites. Wave 0 is the rehearsal. */
 export const waveQuery = (no: string, wave: number) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'wave', wave],
+    queryKey: [...upgradeKey(no), 'wave', wave],
     queryFn: ({ signal }) =>
       api.get('/v1/upgrades/{no}/sites', {
         params: { no },
@@ -45,7 +45,7 @@ export const waveQuery = (no: string, wave: number) =>
 
 export const siteQuery = (no: string, site: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'site', site],
+    queryKey: [...upgradeKey(no), 'site', site],
     queryFn: ({ signal }) => api.get('/v1/upgrades/{no}/sites/{site}', { params: { no, site }, signal }),
   });
 
@@ -65,8 +65,8 @@ export const movedSince = (
 export const useUpgradeProgress = (no: string) => {
   const client = useQueryClient();
   return useFollowed('/v1/upgrades/{no}/progress', no, (now, before) => {
-    if (now.seq !== before?.seq) void readAgain(client, keyOf(no));
-    else for (const key of movedSince(before, now)) void readAgain(client, [...keyOf(no), ...key]);
+    if (now.seq !== before?.seq) void readAgain(client, upgradeKey(no));
+    else for (const key of movedSince(before, now)) void readAgain(client, [...upgradeKey(no), ...key]);
   });
 };
 
@@ -74,7 +74,7 @@ export const useUpgradeCommand = (no: string) => {
   const client = useQueryClient();
   return async (name: PostedUpgradeCommand, body: object, idempotencyKey: string): Promise<void> => {
     await postDynamicForm(`/v1/upgrades/{no}/${name}`, { params: { no }, body, idempotencyKey });
-    await client.invalidateQueries({ queryKey: keyOf(no) });
+    await client.invalidateQueries({ queryKey: upgradeKey(no) });
   };
 };
 
@@ -86,13 +86,13 @@ export const useSiteCommand = (no: string, site: string) => {
       body,
       idempotencyKey,
     });
-    await client.invalidateQueries({ queryKey: keyOf(no) });
+    await client.invalidateQueries({ queryKey: upgradeKey(no) });
   };
 };
 
 export const tasksQuery = (no: string, site: string) =>
   queryOptions({
-    queryKey: [...keyOf(no), 'tasks', site],
+    queryKey: [...upgradeKey(no), 'tasks', site],
     queryFn: ({ signal }) =>
       api.get('/v1/upgrades/{no}/sites/{site}/tasks', { params: { no, site }, headers: background, signal }),
     refetchInterval: 2_000,

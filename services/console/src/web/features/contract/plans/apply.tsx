@@ -18,30 +18,32 @@ import { ContractDiff } from '../edit/diff.tsx';
 /** Contracts with the same changes are shown together. */
 const Amendments = ({ items }: { items: PlanAmendment[] }) => {
   const [o, nameOf] = [useMessages(onboardingMessages), useNameOf()];
-  const keyOf = ({ outcome, diff, own, errors }: PlanAmendment) =>
+  const amendmentKey = ({ outcome, diff, own, errors }: PlanAmendment) =>
     JSON.stringify([outcome, diff, own, errors]);
-  return [...new Map(items.map((one) => [keyOf(one), one]))].map(([key, { outcome, diff, own, errors }]) => (
-    <Stack key={key} gap={4}>
-      <Text fw={600}>{o(`outcome.${outcome}`)}</Text>
-      <Text size="sm">
-        {items
-          .filter((one) => keyOf(one) === key)
-          .map(({ customer }) => nameOf('customers', customer))
-          .join(' · ')}
-      </Text>
-      {own.length > 0 ? (
-        <Text size="sm" c="dimmed">
-          {o('plan.own', { count: own.length })}
+  return [...new Map(items.map((one) => [amendmentKey(one), one]))].map(
+    ([key, { outcome, diff, own, errors }]) => (
+      <Stack key={key} gap={4}>
+        <Text fw={600}>{o(`outcome.${outcome}`)}</Text>
+        <Text size="sm">
+          {items
+            .filter((one) => amendmentKey(one) === key)
+            .map(({ customer }) => nameOf('customers', customer))
+            .join(' · ')}
         </Text>
-      ) : null}
-      {errors?.map(({ path, message }) => (
-        <Alert key={path} color="red">
-          {message}
-        </Alert>
-      ))}
-      {diff.length > 0 ? <ContractDiff diff={diff} currency="CNY" feeTerms={[]} /> : null}
-    </Stack>
-  ));
+        {own.length > 0 ? (
+          <Text size="sm" c="dimmed">
+            {o('plan.own', { count: own.length })}
+          </Text>
+        ) : null}
+        {errors?.map(({ path, message }) => (
+          <Alert key={path} color="red">
+            {message}
+          </Alert>
+        ))}
+        {diff.length > 0 ? <ContractDiff diff={diff} currency="CNY" feeTerms={[]} /> : null}
+      </Stack>
+    ),
+  );
 };
 
 export const ApplyPlan = ({ plan }: { plan: string }) => {
