@@ -7,6 +7,7 @@ import type { Entry, Work } from '@perennial/feature-kit/record/entry';
 import type { Locale } from '@perennial/messages/translate';
 import type { ContractVersion } from '@perennial/store/contract/port';
 import type { UseCaseDeps } from './deps.ts';
+import type { Report } from './report.ts';
 import type { Store } from './store.ts';
 
 /** `isAsSigned`: it takes effect on the signed day, on terms that are no worse. */
@@ -42,6 +43,8 @@ export type Hooks = {
   work?: (query: WorkQuery) => Promise<Work[]>;
   /** The vendor's records that a customer's user may find, although they belong to no customer. */
   sharedEntries?: (reading: Reading, text: string) => Promise<Entry[]>;
+  /** Reports that a personal link opens, besides those of `report.ts`. */
+  linkedReports?: Report[];
   /** Compares a contract version with the renewal that the customer has signed, if there is one. */
   againstRenewal?: (
     store: Store,

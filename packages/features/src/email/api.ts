@@ -8,8 +8,8 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { receiveInbound } from '../inbound/actions/receive.ts';
+import { mailChannels } from '../personal-link/mailboxes.ts';
 import { draftOfMail } from './actions/draft.ts';
-import { mailChannels } from './actions/mailboxes.ts';
 
 export const inboundEmailPath = '/v1/inbound/email';
 

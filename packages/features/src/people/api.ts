@@ -3,7 +3,6 @@ import type { AuthRoutes } from '../identity/api/index.ts';
 import { activationRoutes } from './api/activation.ts';
 import { eraseRoutes } from './api/erase.ts';
 import { erasureReviewRoutes } from './api/erasure-review.ts';
-import { handoverRoutes } from './api/handover.ts';
 import { peopleRoutes } from './api/invite.ts';
 import { overviewRoute } from './api/overview.ts';
 import { resetRoutes } from './api/reset.ts';
@@ -11,4 +10,4 @@ import { peopleRoleRoutes } from './api/roles.ts';
 
 export const accountRoutes: AuthRoutes[] = [peopleRoutes, overviewRoute, resetRoutes, activationRoutes];
 
-export const routes: Routes[] = [peopleRoleRoutes, erasureReviewRoutes, eraseRoutes, handoverRoutes];
+export const routes: Routes[] = [peopleRoleRoutes, erasureReviewRoutes, eraseRoutes];

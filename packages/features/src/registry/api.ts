@@ -37,6 +37,7 @@ import { routes as emailRoutes } from '../email/api.ts';
 import { routes as entitlementRoutes } from '../entitlement/api.ts';
 import { routes as fieldWorkRoutes } from '../field-work/api.ts';
 import { routes as fleetRoutes } from '../fleet/api.ts';
+import { routes as handoverRoutes } from '../handover/api.ts';
 import { routes as healthCheckRoutes } from '../health-check/api.ts';
 import { routes as heldCustomerRoutes } from '../held-customer/api.ts';
 import { routes as identityRoutes } from '../identity/api.ts';
@@ -124,6 +125,7 @@ export const routes = [
   entitlementRoutes,
   fieldWorkRoutes,
   fleetRoutes,
+  handoverRoutes,
   healthCheckRoutes,
   heldCustomerRoutes,
   identityRoutes,

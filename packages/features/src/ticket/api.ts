@@ -1,6 +1,7 @@
 import type { Routes } from '../api-deps.ts';
 import { actionRoutes } from './api/action/routes.ts';
 import { applyReplyRoute } from './api/apply-reply.ts';
+import { attachmentRoute } from './api/attachment.ts';
 import { bulkRoutes } from './api/bulk.ts';
 import { clocksRoute } from './api/clocks.ts';
 import { commandRoutes } from './api/command.ts';
@@ -21,6 +22,7 @@ export const routes: Routes[] = [
   listRoute,
   showRoute,
   timelineRoute,
+  attachmentRoute,
   deliveryRoutes,
   ticketLinkRoutes,
   clocksRoute,

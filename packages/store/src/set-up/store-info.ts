@@ -7,5 +7,8 @@ type Info = Rows['storeInfo'] | null;
 const readers = new WeakMap<Collections, (id: 'store') => Promise<Info>>();
 
 /** Concurrent callers share one read. */
-export const readStoreInfo = (rows: Collections): Promise<Info> =>
-  readers.getOrInsertComputed(rows, () => sharedRead((_id) => rows.storeInfo.findOne({ _id })))('store');
+export const readStoreInfo = (rows: Collections): Promise<Info> => {
+  const read = readers.get(rows) ?? sharedRead((_id: 'store') => rows.storeInfo.findOne({ _id }));
+  readers.set(rows, read);
+  return read('store');
+};

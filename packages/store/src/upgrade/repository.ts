@@ -145,3 +145,5 @@ export const upgradeRepository = (store: StoreContext, meter: Meter) => {
     },
   };
 };
+
+export type UpgradeRepository = ReturnType<typeof upgradeRepository>;

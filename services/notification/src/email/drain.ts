@@ -7,7 +7,7 @@ import type { ChannelConfig } from '@perennial/domain/channel/schema';
 import { DomainError } from '@perennial/domain/errors';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { type Arrival, draftOfMail, type MailDeps } from '@perennial/features/email/actions/draft';
-import { mailChannels } from '@perennial/features/email/actions/mailboxes';
+import { mailChannels } from '@perennial/features/personal-link/mailboxes';
 import type { Store } from '@perennial/features/store';
 import { advance, type Cursor, isWanted } from './cursor.ts';
 

@@ -25,8 +25,8 @@ import { remindOfClauses } from '@perennial/features/reminder/actions/other-clau
 import { remindOfOverdueRecords } from '@perennial/features/reminder/actions/overdue-records';
 import { remindOfAssessments } from '@perennial/features/reminder/actions/queue-reminders';
 import { warnOfRotaGaps } from '@perennial/features/rota/actions/warn-of-gaps';
-import { recalculateSlas } from '@perennial/features/sla/actions/recalculate';
 import type { Store } from '@perennial/features/store';
+import { recalculateSlas } from '@perennial/features/ticket/actions/recalculate-slas';
 
 /** Runs one step of a tenant at a time. Two recalculations that meet at a ticket would otherwise both send it new terms. */
 const onePerTenant = (step: StepHandler): StepHandler => {

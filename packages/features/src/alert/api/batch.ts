@@ -6,9 +6,9 @@ import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { z } from 'zod';
 import type { IntakeDeps } from '../../api-deps.ts';
+import { isWorkflowMissing } from '../../flow/once-started.ts';
 import { isOver } from '../../ticket/actions/end-system-ticket.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
-import { isWorkflowMissing } from '../../ticket/actions/once-started.ts';
 
 export const outcomeSchema = z.object({
   no: z.string().optional(),

@@ -7,8 +7,8 @@ import { identityOf } from '@perennial/domain/flow/identity/rules';
 import { rolesOf, type Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { ApprovalDeps, IntakeDeps } from '../../api-deps.ts';
+import { workflowMissing } from '../../flow/once-started.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
-import { workflowMissing } from '../../ticket/actions/once-started.ts';
 import { approvalDeps } from './find.ts';
 
 /** Sends one update. Temporal reports a lost workflow like one that has ended; the store tells them apart. */

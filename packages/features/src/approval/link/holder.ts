@@ -4,8 +4,8 @@ import { vendorOf } from '@perennial/domain/scope/rules';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { ownersOf } from '@perennial/store/delivery/recipients';
 import type { Context } from 'hono';
-import { mailChannels } from '../../email/actions/mailboxes.ts';
 import { findHolder, type Holder, type LinkDeps } from '../../personal-link/holder.ts';
+import { mailChannels } from '../../personal-link/mailboxes.ts';
 import { claimsOf } from './url.ts';
 
 export type Owner = Holder & { person: Person; record: ApprovalRecord };

@@ -9,12 +9,12 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { releaseDatabases } from '@perennial/testkit/stack/fresh';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { recalculateSlas } from '../../sla/actions/recalculate.ts';
 import { contractYaml, officeYaml } from '../../testing/files.ts';
 import { reducerFlow } from '../../testing/reducer-flow.ts';
 import { stepJobs } from '../../testing/step-jobs.ts';
 import { aBody } from '../../testing/tenant.ts';
 import { openWorld, type World } from '../../testing/world.ts';
+import { recalculateSlas } from '../../ticket/actions/recalculate-slas.ts';
 import { addShippedHolidays } from '../actions/shipped-holidays.ts';
 
 const file = calendarFile.parse(parse(officeYaml()));

@@ -24,7 +24,7 @@ import { feeFor, historyOf, inForceAt, type VersionInForce } from '@perennial/st
 import { type Proposed } from '@perennial/store/contract/port';
 import { everyItem } from '@perennial/store/every-item';
 import type { RenewalCheck } from '../../hooks.ts';
-import { rowsIn } from '../../register/rows.ts';
+import { rowsIn } from '../../record/register-rows.ts';
 import { hooks } from '../../registry/hooks.ts';
 import { targetsOf } from '../../sla/actions/targets.ts';
 import type { Store } from '../../store.ts';

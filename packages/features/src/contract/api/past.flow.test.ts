@@ -4,12 +4,12 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { approvalFlow } from '@perennial/testkit/flow/approval-flow';
 import { releaseDatabases } from '@perennial/testkit/stack/fresh';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { recalculateSlas } from '../../sla/actions/recalculate.ts';
 import { reducerFlow } from '../../testing/reducer-flow.ts';
 import { type Name, openSigners, type Signers } from '../../testing/signers.ts';
 import { stepJobs } from '../../testing/step-jobs.ts';
 import { aBody, aContract } from '../../testing/tenant.ts';
 import { morning, type World } from '../../testing/world.ts';
+import { recalculateSlas } from '../../ticket/actions/recalculate-slas.ts';
 
 const minute = 60_000;
 const id = 'acme-2026';

@@ -13,9 +13,9 @@ import { mailMessages } from '@perennial/messages/mail';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { MasterKey } from '@perennial/store/master-key/ring';
 import { storeFile } from '../../inbound/actions/store-file.ts';
+import type { MailChannel } from '../../personal-link/mailboxes.ts';
 import type { Store } from '../../store.ts';
 import { withoutConfirmationCode } from './hide-code.ts';
-import type { MailChannel } from './mailboxes.ts';
 import { bouncedDelivery, maxCopies, staffReplyOf, threadOf } from './trace.ts';
 
 export type MailDeps = {

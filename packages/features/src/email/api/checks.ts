@@ -12,7 +12,7 @@ import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/delivery/port';
 import type { IntakeDeps } from '../../api-deps.ts';
 import { Inconclusive, untilConclusive } from '../../channel/actions/check-result.ts';
-import type { MailChannel } from '../actions/mailboxes.ts';
+import type { MailChannel } from '../../personal-link/mailboxes.ts';
 
 const whyMissing = ({ state, attempts, lastError: detail, address }: Delivery, code: string): Error => {
   if (state === 'sent') return new Inconclusive(msg('email.test.notBack', { code, address }));

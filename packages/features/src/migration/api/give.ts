@@ -5,7 +5,7 @@ import { isOver, type MigrationRecord } from '@perennial/domain/migration/run/ru
 import type { Scope } from '@perennial/domain/scope/rules';
 import { sendUnlessHeld } from '@perennial/feature-kit/http/restore-hold';
 import type { IntakeDeps } from '../../api-deps.ts';
-import { onceStarted } from '../../ticket/actions/once-started.ts';
+import { onceStarted } from '../../flow/once-started.ts';
 import { findRun, migrationDeps } from './find.ts';
 
 export const saysOver = (e: unknown): boolean =>

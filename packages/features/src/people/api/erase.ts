@@ -1,13 +1,12 @@
 /** The erasure of a person: one administrator asks, another confirms, and what came of it can be read at any time. */
 
-import type { Erasure, ErasureStep, Obstacle } from '@perennial/domain/erasure/rules';
+import type { Erasure, ErasureStep } from '@perennial/domain/erasure/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { iso } from '@perennial/domain/time/iso';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
-import { listDuties } from '../../handover/actions/duties.ts';
-import { erasurePreviewSchema, erasureSchema } from './responses.ts';
+import { erasureSchema } from './responses.ts';
 
 const body = z.strictObject({ reason: reasonText });
 
@@ -21,35 +20,9 @@ export const viewOf = ({ tenant: _, asked, confirmed, cancelled, doneAt, ...eras
   ...(doneAt === undefined ? {} : { doneAt: iso(doneAt) }),
 });
 
-/** Before it is confirmed: with what has to be handed over first. */
-const planned = (person: string, erasure: Erasure | undefined, obstacles: Obstacle[]) => ({
-  ...(erasure === undefined ? { person, state: 'none' as const } : viewOf(erasure)),
-  obstacles,
-});
-
 export const eraseRoutes: Routes = (app, { store }) => {
   const { erasures } = store;
   const tag = 'People';
-  route(app, {
-    method: 'get',
-    path: '/v1/people/:id/erase',
-    permission: 'person.read',
-    summary: 'Get the status of a person’s erasure',
-    description: 'What was erased, what remains, and what is retained and why.',
-    tag,
-    response: erasurePreviewSchema,
-    handle: async (c, { respond }) => {
-      const { scope } = c.var;
-      const { id, name } = await erasures.person(scope, c.req.param('id'));
-      const erasure = await erasures.get(scope, id);
-      const isPlan = erasure === undefined || erasure.state === 'asked' || erasure.state === 'cancelled';
-      return respond(
-        isPlan
-          ? { ...planned(id, erasure, await listDuties(store, scope, id, c.var.receivedAt)), name }
-          : viewOf(erasure),
-      );
-    },
-  });
   route(app, {
     method: 'post',
     path: '/v1/people/:id/erase',

@@ -6,8 +6,8 @@ import { memberOf, membersOf } from '@perennial/domain/input/salvage';
 import type { RegisterName } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
+import { rowsIn } from '../../record/register-rows.ts';
 import type { Store } from '../../store.ts';
-import { rowsIn } from '../rows.ts';
 import { type At, maxFaults } from './check-rows.ts';
 import { roleVocabulary, termOf, type Vocabulary, vocabularyOf } from './vocabulary.ts';
 

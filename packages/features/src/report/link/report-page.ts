@@ -6,9 +6,9 @@ import { vendorOf } from '@perennial/domain/scope/rules';
 import { savedAs } from '@perennial/feature-kit/http/download';
 import { linkMessages } from '@perennial/messages/personal-link';
 import { html } from 'hono/html';
+import { findReport, formatOf, reportFile } from '../../personal-link/report-file.ts';
 import type { Visit } from '../../personal-link/route.ts';
 import type { Store } from '../../store.ts';
-import { findReport, formatOf, reportFile } from './file.ts';
 import type { DocumentHolder } from './holder.ts';
 import { consolePaths } from './url.ts';
 

@@ -6,13 +6,13 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { sized } from '@perennial/testkit/env';
 import { releaseDatabases } from '@perennial/testkit/stack/fresh';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { type RecalculateDeps, recalculateSlas } from '../../sla/actions/recalculate.ts';
 import type { Store } from '../../store.ts';
 import { contractYaml, officeYaml } from '../../testing/files.ts';
 import { reducerFlow } from '../../testing/reducer-flow.ts';
 import { stepJobs } from '../../testing/step-jobs.ts';
 import { aBody } from '../../testing/tenant.ts';
 import { type Given, openWorld, type World } from '../../testing/world.ts';
+import { type RecalculateDeps, recalculateSlas } from '../../ticket/actions/recalculate-slas.ts';
 
 let world: World;
 let flow: ReturnType<typeof reducerFlow>;

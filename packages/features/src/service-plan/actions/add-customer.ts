@@ -7,7 +7,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { startOf } from '@perennial/store/contract/effective';
 import type { z } from 'zod';
-import { rowsIn } from '../../register/rows.ts';
+import { rowsIn } from '../../record/register-rows.ts';
 import { noChanges } from '../../register/workbook/changes.ts';
 import { calendarVersions, pinnedContract } from '../../sla/actions/pinning.ts';
 import type { Store } from '../../store.ts';

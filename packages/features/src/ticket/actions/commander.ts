@@ -13,7 +13,7 @@ import { DivergedEvents, MissingEvents } from '@perennial/store/flow/conflicts';
 import { commandTicket, commandTimeoutMs, flushTicket } from '@perennial/temporal/command-ticket';
 import type { Temporal } from '@perennial/temporal/connect';
 import type { StoredTicket } from '../../deps.ts';
-import { type CommandStore, sendOnce, sendWatched } from '../../recovery/send-once.ts';
+import { type CommandStore, sendOnce, sendWatched } from '../../flow/send-once.ts';
 import type { Store } from '../../store.ts';
 
 export const ticketCommander =

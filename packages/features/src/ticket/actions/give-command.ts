@@ -6,7 +6,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { msg } from '@perennial/messages/message';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import type { UseCaseDeps } from '../../deps.ts';
-import { onceStarted } from './once-started.ts';
+import { onceStarted } from '../../flow/once-started.ts';
 
 const isArchived = (e: unknown): boolean => e instanceof DomainError && e.code === 'ticket.archived';
 

@@ -9,8 +9,8 @@ import type {
 import { isUpgradeOver, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { sendUnlessHeld } from '@perennial/feature-kit/http/restore-hold';
 import type { IntakeDeps } from '../../api-deps.ts';
+import { onceStarted } from '../../flow/once-started.ts';
 import { saysOver } from '../../migration/api/index.ts';
-import { onceStarted } from '../../ticket/actions/once-started.ts';
 import { findUpgrade, upgradeDeps } from './find.ts';
 
 /** Pairs a command's name with its own body; TypeScript cannot follow the pair through a union by itself. */

@@ -1,12 +1,9 @@
-import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import { asEvidence, evidenceIn } from '@perennial/messages/message';
 import { evidenceFields, instant, list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
+import { acceptedRisks } from '@perennial/store/upgrade/accepted-risks';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
-import type { Store } from '../../store.ts';
 import { findUpgrade, tag } from './find.ts';
 
 const riskSchema = model('UpgradeRisk', {
@@ -17,29 +14,6 @@ const riskSchema = model('UpgradeRisk', {
   at: instant,
   reason: z.string(),
 });
-
-/** Those of the whole upgrade and of its sites, oldest first. */
-export const acceptedRisks = async (
-  store: Store,
-  record: UpgradeRecord,
-  sites: readonly SiteUpgrade[],
-): Promise<z.input<typeof riskSchema>[]> => {
-  const own = await store.upgrades.accepted(record);
-  const atSites = sites.flatMap(({ site, steps, rehearsed }) =>
-    [...(rehearsed?.steps ?? []), ...steps].flatMap(({ id: finding, accepted, ...step }) =>
-      accepted
-        ? {
-            site,
-            finding,
-            ...asEvidence(evidenceIn(step)),
-            ...accepted,
-            at: new Date(accepted.at).toISOString(),
-          }
-        : [],
-    ),
-  );
-  return [...own, ...atSites].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
-};
 
 export const risksRoute: Routes = (app, { store }) => {
   route(app, {

@@ -10,9 +10,9 @@ import { evidenceIn, type Text } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { everyItem } from '@perennial/store/every-item';
 import { registeredName } from '@perennial/store/register/name';
+import { acceptedRisks } from '@perennial/store/upgrade/accepted-risks';
 import type { Describe } from '../../../gate.ts';
 import { nameOf } from '../../../people/actions/name-of.ts';
-import { acceptedRisks } from '../../../upgrade/api/index.ts';
 
 export const describeUpgrade: Describe = async (store, scope, { no, subject, record }) => {
   // Its statement lists the whole loss.

@@ -1,21 +1,22 @@
 /** Sends a report to the holder of a personal link. The portal's own export handlers render and log it. */
+
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Context, Hono } from 'hono';
-import type { Holder, LinkDeps } from '../../personal-link/holder.ts';
-import { reports } from '../../registry/report.ts';
-import { defineReport, type Report } from '../../report.ts';
-import { quarterlyReport } from '../quarterly/file.ts';
+import { hooks } from '../registry/hooks.ts';
+import { reports } from '../registry/report.ts';
+import { type Report } from '../report.ts';
+import type { Holder, LinkDeps } from './holder.ts';
 
 const formats = ['html', 'pdf'] as const;
 type Format = (typeof formats)[number];
-
-const files = [...reports, ...defineReport('quarterly-report', formats, quarterlyReport, 'fee.export')];
 
 export const formatOf = (c: Context): Format | undefined =>
   formats.find((one) => one === c.req.query('format'));
 
 export const findReport = (name: string, format: Format): Report | undefined =>
-  files.find(({ path }) => path === `/exports/${name}.${format}`);
+  [...reports, ...hooks.flatMap(({ linkedReports = [] }) => linkedReports)].find(
+    ({ path }) => path === `/exports/${name}.${format}`,
+  );
 
 const noPrinter = () => Promise.reject(new Error('failed to print the report: intake has no printer'));
 

@@ -1,14 +1,14 @@
 import { endsWith } from '@perennial/domain/access/keys';
+import type { Erasure, Obstacle } from '@perennial/domain/erasure/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { route } from '@perennial/service-kit/route';
 import type { ApiKey } from '@perennial/store/key/port';
 import { z } from 'zod';
-import type { Routes } from '../../api-deps.ts';
-import { handOver, listDuties } from '../../handover/actions/duties.ts';
-import { findPerson } from './find.ts';
-import { dutySchema } from './responses.ts';
+import type { Routes } from '../api-deps.ts';
+import { dutySchema, erasurePreviewSchema, erasureView, findPerson } from '../people/api/index.ts';
+import { handOver, listDuties } from './actions/duties.ts';
 
 const body = z.strictObject({ to: registerId, reason: reasonText });
 
@@ -16,7 +16,13 @@ const keys = z
   .array(z.object({ id: z.string(), name: z.string(), person: z.string().optional() }))
   .describe('The API keys that end with the person. Rotating one takes it over, unless it acts as them.');
 
-export const handoverRoutes: Routes = (app, deps) => {
+/** Before it is confirmed: with what has to be handed over first. */
+const planned = (person: string, erasure: Erasure | undefined, obstacles: Obstacle[]) => ({
+  ...(erasure === undefined ? { person, state: 'none' as const } : erasureView(erasure)),
+  obstacles,
+});
+
+export const routes: Routes = (app, deps) => {
   const { store, now, urls } = deps;
   const keysOf = async (scope: Scope, person: string): Promise<ApiKey[]> =>
     (await store.keys.list(scope)).filter(
@@ -49,6 +55,26 @@ export const handoverRoutes: Routes = (app, deps) => {
       const person = await findPerson(store, scope, c.req.param('id'));
       const result = await handOver({ deps, scope, ...(await readBody()) }, person, urls.console);
       return respond({ ...result, keys: await keysOf(scope, person.id) });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/people/:id/erase',
+    permission: 'person.read',
+    summary: 'Get the status of a person’s erasure',
+    description: 'What was erased, what remains, and what is retained and why.',
+    tag: 'People',
+    response: erasurePreviewSchema,
+    handle: async (c, { respond }) => {
+      const { scope } = c.var;
+      const { id, name } = await store.erasures.person(scope, c.req.param('id'));
+      const erasure = await store.erasures.get(scope, id);
+      const isPlan = erasure === undefined || erasure.state === 'asked' || erasure.state === 'cancelled';
+      return respond(
+        isPlan
+          ? { ...planned(id, erasure, await listDuties(store, scope, id, c.var.receivedAt)), name }
+          : erasureView(erasure),
+      );
     },
   });
 };

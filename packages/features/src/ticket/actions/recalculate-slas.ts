@@ -8,8 +8,8 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { backOffMs } from '@perennial/domain/time/back-off';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { RunJob, RunTask } from '@perennial/store/run/port';
-import { keepsUntilOf, type RetargetDeps, retargetTicket } from './retarget-ticket.ts';
-import { targetsOf } from './targets.ts';
+import { targetsOf } from '../../sla/actions/targets.ts';
+import { keepsUntilOf, type RetargetDeps, retargetTicket } from './retarget.ts';
 
 /** `lanes`: how many tickets are updated concurrently. Default 8. */
 export type RecalculateDeps = RetargetDeps & { logger: Logger; lanes?: number };

@@ -1,5 +1,5 @@
 import type { ChannelConfig } from '@perennial/domain/channel/schema';
-import type { Store } from '../../store.ts';
+import type { Store } from '../store.ts';
 
 export type MailChannel = ChannelConfig<'imap' | 'email-gateway'>;
 

@@ -7,11 +7,11 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { legalFrom } from '@perennial/domain/ticket/rules';
 import type { ClockMove, RunHead, RunTask } from '@perennial/store/run/port';
 import type { UseCaseDeps } from '../../deps.ts';
+import { promisesOf } from '../../sla/actions/promised.ts';
+import { termsOf } from '../../sla/actions/targets.ts';
 import type { Store } from '../../store.ts';
 import { envelopeOf } from '../../ticket/actions/envelope.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
-import { promisesOf } from './promised.ts';
-import { termsOf } from './targets.ts';
 
 export type RetargetDeps = Pick<UseCaseDeps, 'command' | 'now'> & { store: Store };
 

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { DomainError, refusedBy } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
-import type { UseCaseDeps } from '../../deps.ts';
+import type { UseCaseDeps } from '../deps.ts';
 
 /** A start usually takes a tenth of this. */
 const patienceMs = 4_000;

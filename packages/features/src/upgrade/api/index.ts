@@ -1,1 +1,0 @@
-export { acceptedRisks } from './risks.ts';
