@@ -19,7 +19,7 @@ import { nextCode } from '@perennial/devstack/demo/login';
 import { rootOf } from '@perennial/devstack/here';
 import { isFree, randomBase } from '@perennial/devstack/ports';
 import { readReady } from '@perennial/devstack/ready';
-import { lastQuarter } from '@perennial/domain/attainment/period';
+import { lastQuarter } from '@perennial/domain/contracts/attainment/period';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { installInto, pack, runAsUser, userEnv } from '@perennial/testkit/installed';
 import { startStack } from '@perennial/testkit/stack/start';

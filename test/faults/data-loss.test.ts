@@ -3,7 +3,7 @@ import { hash, randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { systemPostgres } from '@perennial/connectors/testing/postgres';
-import { parseUpgradePlan } from '@perennial/domain/upgrade/plan/read';
+import { parseUpgradePlan } from '@perennial/domain/delivery/upgrade/plan/read';
 import { sign } from '@perennial/legacy-erp/demo/http';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openWorld } from './data-loss/world.ts';

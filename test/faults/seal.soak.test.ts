@@ -4,7 +4,7 @@ import { masterKeyOf } from '@perennial/devstack/master-key';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
-import type { LogFinding } from '@perennial/store/audit/seal-port';
+import type { LogFinding } from '@perennial/store/platform/audit/seal-port';
 import { seeded } from '@perennial/testkit/random';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';

@@ -1,7 +1,7 @@
 /** Processes are killed at seeded random moments while tickets go through their life; afterwards everything has to add up. */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import { pick, seeded } from '@perennial/testkit/random';
 import { type Aside, openAside } from '@perennial/testkit/stack/aside';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';

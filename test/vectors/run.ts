@@ -1,6 +1,6 @@
 /** `npm run vectors -- FILE`: every vector of the file put to the calendar and clock engine. */
 import { readFileSync } from 'node:fs';
-import { printVectors } from '@perennial/domain/calendar/testing/vectors/print';
+import { printVectors } from '@perennial/domain/contracts/calendar/testing/vectors/print';
 
 const read = (file: string): string => {
   try {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { encodeLogin } from '@perennial/domain/delivery/site-data/database-url';
+import { type AgentConfig, agentConfig } from '@perennial/domain/delivery/upgrade/agent/schema';
 import { fileText } from '@perennial/domain/input/file-text';
-import { encodeLogin } from '@perennial/domain/site-data/database-url';
-import { type AgentConfig, agentConfig } from '@perennial/domain/upgrade/agent/schema';
 
 const parseJson = (bytes: Uint8Array): unknown => {
   const text = fileText(bytes);

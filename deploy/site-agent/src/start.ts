@@ -3,7 +3,7 @@ import { serveAgent } from '@perennial/connectors/upgrade/agent/serve';
 import { windowsTarget } from '@perennial/connectors/upgrade/agent/windows-target';
 import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
 import { localShell } from '@perennial/connectors/upgrade/shell/local';
-import type { AgentConfig } from '@perennial/domain/upgrade/agent/schema';
+import type { AgentConfig } from '@perennial/domain/delivery/upgrade/agent/schema';
 
 /** Steps run in `folder` of this machine, whose `.perennial` is their journal. They search `path`, unless `env` sets `PATH`. */
 export const startAgent = (

@@ -16,7 +16,7 @@ import { openSession, textRows } from '@perennial/connectors/database/postgres/s
 import { postgresSource } from '@perennial/connectors/database/postgres/source';
 import { mariadbMissing, mariadbTitle, startMariadb } from '@perennial/connectors/testing/mariadb';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
+import type { Plan } from '@perennial/domain/delivery/migration/plan/rules';
 import type pg from 'pg';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Flavour, flavours } from './faults/fault.ts';

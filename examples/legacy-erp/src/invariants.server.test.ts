@@ -7,7 +7,7 @@ import {
   type TestMariadb,
 } from '@perennial/connectors/testing/mariadb';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
+import type { Plan } from '@perennial/domain/delivery/migration/plan/rules';
 import { createConnection, type RowDataPacket } from 'mysql2/promise';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PlantedFault } from './faults/fault.ts';

@@ -13,11 +13,11 @@ import {
   type TestMariadb,
 } from '@perennial/connectors/testing/mariadb';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
-import { checkPlan } from '@perennial/domain/migration/check/check';
-import type { TextSample } from '@perennial/domain/migration/check/rules';
-import { parsePlan } from '@perennial/domain/migration/plan/read';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
-import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import { checkPlan } from '@perennial/domain/delivery/migration/check/check';
+import type { TextSample } from '@perennial/domain/delivery/migration/check/rules';
+import { parsePlan } from '@perennial/domain/delivery/migration/plan/read';
+import type { Plan } from '@perennial/domain/delivery/migration/plan/rules';
+import type { SchemaInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { createConnection } from 'mysql2/promise';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Flavour, flavours, type PlantedFault } from './faults/fault.ts';

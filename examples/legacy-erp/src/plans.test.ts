@@ -1,4 +1,4 @@
-import type { Expression, Plan, Rule, TablePlan } from '@perennial/domain/migration/plan/rules';
+import type { Expression, Plan, Rule, TablePlan } from '@perennial/domain/delivery/migration/plan/rules';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { companyOf } from './data/company.ts';
 import { flavours } from './faults/fault.ts';

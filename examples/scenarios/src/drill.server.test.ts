@@ -6,10 +6,13 @@ import { join } from 'node:path';
 import { runProbe } from '@perennial/connectors/probe/run';
 import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
 import { localShell } from '@perennial/connectors/upgrade/shell/local';
-import { drillSettings } from '@perennial/features/backup-policy/model';
-import { checkOf, inputsOf, readStep, stepsOf } from '@perennial/features/drill/rules/checks';
-import { planOf } from '@perennial/features/drill/rules/plan';
-import { defaultAccounts, defaultQueries } from '@perennial/features/security-review/rules/postgres';
+import { drillSettings } from '@perennial/features/prevention/backup-policy/model';
+import { checkOf, inputsOf, readStep, stepsOf } from '@perennial/features/prevention/drill/rules/checks';
+import { planOf } from '@perennial/features/prevention/drill/rules/plan';
+import {
+  defaultAccounts,
+  defaultQueries,
+} from '@perennial/features/prevention/security-review/rules/postgres';
 import { sized } from '@perennial/testkit/env';
 import { scratchProcesses } from '@perennial/testkit/scratch-processes';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';

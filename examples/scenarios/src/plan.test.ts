@@ -1,4 +1,4 @@
-import { parseUpgradePlan } from '@perennial/domain/upgrade/plan/read';
+import { parseUpgradePlan } from '@perennial/domain/delivery/upgrade/plan/read';
 import { expect, test } from 'vitest';
 import { planText, shippedPlans } from './plan.ts';
 

@@ -1,7 +1,7 @@
 /** `fetch` for addresses that others have named: to the outside world only, over TLS, small and soon answered. */
 import { lookup } from 'node:dns';
-import { destinationOf } from '@perennial/domain/net/destination';
-import { guardedLookup, type Resolve } from '@perennial/domain/net/guarded-lookup';
+import { destinationOf } from '@perennial/domain/platform/net/destination';
+import { guardedLookup, type Resolve } from '@perennial/domain/platform/net/guarded-lookup';
 import type { Agent } from 'undici';
 import { proxyDispatcher, proxyFor, tunnelHost } from './outbound-proxy.ts';
 

@@ -6,7 +6,7 @@ import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import tls from 'node:tls';
-import type { Resolve } from '@perennial/domain/net/guarded-lookup';
+import type { Resolve } from '@perennial/domain/platform/net/guarded-lookup';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { guardedFetch } from './guarded-fetch.ts';
 import { proxyFor, setOutboundProxy, tunnelHost } from './outbound-proxy.ts';

@@ -1,8 +1,8 @@
 /** Sends the requests of `guardedFetch` through the operator's proxy, with the same checks of the address. */
 import { isIPv6 } from 'node:net';
-import { isAddress, isWithin } from '@perennial/domain/net/address';
-import { type Destination, hostOf } from '@perennial/domain/net/destination';
-import { guardedLookup, type Resolve } from '@perennial/domain/net/guarded-lookup';
+import { isAddress, isWithin } from '@perennial/domain/platform/net/address';
+import { type Destination, hostOf } from '@perennial/domain/platform/net/destination';
+import { guardedLookup, type Resolve } from '@perennial/domain/platform/net/guarded-lookup';
 import type { Dispatcher } from 'undici';
 
 type ProxySettings = { HTTPS_PROXY?: string | undefined; NO_PROXY?: string | undefined };

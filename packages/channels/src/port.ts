@@ -1,5 +1,5 @@
-import type { Invitation } from '@perennial/domain/calendar/icalendar';
-import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+import type { Invitation } from '@perennial/domain/contracts/calendar/icalendar';
+import type { MessageAttachment } from '@perennial/domain/desk/ticket/message/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import type { Text } from '@perennial/messages/message';
 

@@ -1,7 +1,7 @@
 /** What the senders share that use a vendor's own account at a provider. */
 
-import type { ChannelConfig, ChannelKind, OpenChannel } from '@perennial/domain/channel/schema';
-import type { KfSlot, SendSlot } from '@perennial/domain/notice/limits';
+import type { ChannelConfig, ChannelKind, OpenChannel } from '@perennial/domain/desk/channel/schema';
+import type { KfSlot, SendSlot } from '@perennial/domain/platform/notice/limits';
 import { msg, type Text } from '@perennial/messages/message';
 import type { Asking, GuardedFetch } from './guarded-fetch.ts';
 import { DeliveryFailed, RateLimited } from './port.ts';

@@ -1,4 +1,4 @@
-import type { RobotKind } from '@perennial/domain/notice/channel';
+import type { RobotKind } from '@perennial/domain/platform/notice/channel';
 import { aliyunApi } from './aliyun/api.ts';
 import { smsChannel, voiceChannel } from './aliyun/send.ts';
 import { guardedFetch } from './guarded-fetch.ts';

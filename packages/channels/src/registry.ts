@@ -1,4 +1,4 @@
-import type { NoticeChannel } from '@perennial/domain/notice/rules';
+import type { NoticeChannel } from '@perennial/domain/platform/notice/rules';
 import { type EmailOptions, emailChannel } from './email.ts';
 import type { Channel } from './port.ts';
 import { type WebhookOptions, webhookChannel } from './webhook.ts';

@@ -2,8 +2,8 @@
 import { lookup } from 'node:dns';
 import { request as http } from 'node:http';
 import { request as https } from 'node:https';
-import { type Destination, destinationOf } from '@perennial/domain/net/destination';
-import { guardedLookup } from '@perennial/domain/net/guarded-lookup';
+import { type Destination, destinationOf } from '@perennial/domain/platform/net/destination';
+import { guardedLookup } from '@perennial/domain/platform/net/guarded-lookup';
 import { Webhook } from 'standardwebhooks';
 import { type Channel, DeliveryFailed, type Message } from './port.ts';
 

@@ -1,6 +1,6 @@
 /** Texts about alerts. A ticket has readers of both languages, so its sentences are in both. */
 
-import type { Alert } from '@perennial/domain/alert/schema';
+import type { Alert } from '@perennial/domain/desk/alert/schema';
 import { oneLine, shorten } from '@perennial/domain/text/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import { type Locale, locales } from '@perennial/messages/translate';

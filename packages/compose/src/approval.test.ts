@@ -1,4 +1,4 @@
-import { type ApprovalEventKind, approvalEventKinds } from '@perennial/domain/approval/rules';
+import { type ApprovalEventKind, approvalEventKinds } from '@perennial/domain/platform/approval/rules';
 import { anApproval, aSummary } from '@perennial/testkit/flow/an-approval';
 import { expect, test } from 'vitest';
 import { approvalText } from './approval.ts';

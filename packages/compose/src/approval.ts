@@ -1,7 +1,11 @@
 /** The notification about an event of an approval. */
 
-import { awaitsReview, isConfirmable, reviewOf } from '@perennial/domain/approval/quorum/rules';
-import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
+import { awaitsReview, isConfirmable, reviewOf } from '@perennial/domain/platform/approval/quorum/rules';
+import type {
+  ApprovalEvent,
+  ApprovalEventKind,
+  ApprovalRecord,
+} from '@perennial/domain/platform/approval/rules';
 import { formatInstant, timeText } from '@perennial/messages/format/time';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { label } from '@perennial/messages/labels';

@@ -1,7 +1,7 @@
 /** Emails about changes: the notice, its cancellation, a missing acknowledgement, and the assessment reminder. */
 
-import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
-import { shownStart } from '@perennial/domain/change-notice/rules';
+import type { ChangeNotice } from '@perennial/domain/contracts/change-notice/rules';
+import { shownStart } from '@perennial/domain/contracts/change-notice/rules';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { formatInstant } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';

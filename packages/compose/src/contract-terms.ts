@@ -1,11 +1,12 @@
 /** Words a contract's payment terms, credit clauses and reminders, for the console, the CLI and documents alike. */
-import { availabilityClock } from '@perennial/domain/availability/rules';
-import type { Contract, OtherClause } from '@perennial/domain/contract/rules';
-import { contractTermsMessages } from '@perennial/messages/contract-terms';
+
+import type { Contract, OtherClause } from '@perennial/domain/contracts/contract/rules';
+import { availabilityClock } from '@perennial/domain/prevention/availability/rules';
+import { contractTermsMessages } from '@perennial/messages/contracts/contract-terms';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { amountText } from '@perennial/messages/format/money';
 import { labelOrId } from '@perennial/messages/labels';
-import { summaryMessages } from '@perennial/messages/summary';
+import { summaryMessages } from '@perennial/messages/platform/summary';
 import type { Locale } from '@perennial/messages/translate';
 
 /** As stored, or as the API returns them. */

@@ -3,8 +3,8 @@ import {
   figureUnits,
   isAddedLater,
   type Standing,
-} from '@perennial/domain/correction/rules';
-import { correctionMessages } from '@perennial/messages/correction';
+} from '@perennial/domain/customers/correction/rules';
+import { correctionMessages } from '@perennial/messages/customers/correction';
 import { amountText } from '@perennial/messages/format/money';
 import { label } from '@perennial/messages/labels';
 import type { Locale } from '@perennial/messages/translate';

@@ -1,9 +1,9 @@
 /** The one way to print a measured percentage: with what it covers. */
 
-import { dayMs } from '@perennial/domain/calendar/dates';
-import { type Coverage, type Covered, isConclusive } from '@perennial/domain/coverage/rules';
-import type { MetricUnit } from '@perennial/domain/metrics/rules';
-import { coverageMessages } from '@perennial/messages/coverage';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import { type Coverage, type Covered, isConclusive } from '@perennial/domain/contracts/coverage/rules';
+import type { MetricUnit } from '@perennial/domain/contracts/metrics/rules';
+import { coverageMessages } from '@perennial/messages/contracts/coverage';
 import { formatDuration } from '@perennial/messages/format/duration';
 import type { Locale } from '@perennial/messages/translate';
 

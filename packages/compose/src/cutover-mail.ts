@@ -1,6 +1,6 @@
 /** Emails that tell a customer's people which system to work in during a cutover or a rollback. They contain no link. */
 
-import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { MigrationEvent, MigrationRecord } from '@perennial/domain/delivery/migration/run/rules';
 import { formatDeadline } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';

@@ -1,7 +1,7 @@
 /** The leads' daily digest, as text and as HTML. */
 
-import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import type { PrintedCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
+import type { ApprovalRecord } from '@perennial/domain/platform/approval/rules';
+import type { PrintedCheckpoint } from '@perennial/domain/platform/audit/printed-checkpoint';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { formatInstant } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';

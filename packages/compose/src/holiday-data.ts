@@ -1,6 +1,6 @@
 /** Warns administrators that a calendar's holiday data ends. */
 
-import type { HolidayCoverage } from '@perennial/domain/calendar/coverage';
+import type { HolidayCoverage } from '@perennial/domain/contracts/calendar/coverage';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import type { NoticeText } from './notice.ts';

@@ -1,10 +1,10 @@
 /** Account emails: one-time links and codes, and notifications of passkey changes. */
 
-import type { ConfirmationLetter } from '@perennial/domain/approval/rules';
-import type { VendorContact } from '@perennial/domain/vendor/rules';
-import { confirmationMessages } from '@perennial/messages/confirmation';
+import type { ConfirmationLetter } from '@perennial/domain/platform/approval/rules';
+import type { VendorContact } from '@perennial/domain/platform/vendor/rules';
 import { formatInstant } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
+import { confirmationMessages } from '@perennial/messages/platform/confirmation';
 import type { Locale } from '@perennial/messages/translate';
 import type { NoticeText } from './notice.ts';
 

@@ -1,11 +1,15 @@
 /** Emails to the people who do a manual step. They name nothing of the upgrade's other sites. */
 
-import { describeTask } from '@perennial/domain/upgrade/manual/describe';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { isRollingBack, type SiteEventKind, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { describeTask } from '@perennial/domain/delivery/upgrade/manual/describe';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
+import {
+  isRollingBack,
+  type SiteEventKind,
+  type SiteUpgrade,
+} from '@perennial/domain/delivery/upgrade/site/rules';
+import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
 import { timeText } from '@perennial/messages/format/time';
 import { label } from '@perennial/messages/labels';
-import { manualStepMessages } from '@perennial/messages/manual-step';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';

@@ -1,10 +1,10 @@
 /** What signers must know about a mapping: what a rollback cannot bring back, kept rows, and totals that differ. */
 
-import { listedBecause } from '@perennial/domain/migration/back/listed';
-import { tablesWritten } from '@perennial/domain/migration/check/reads';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
-import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
-import type { Measured } from '@perennial/domain/migration/report/rules';
+import { listedBecause } from '@perennial/domain/delivery/migration/back/listed';
+import { tablesWritten } from '@perennial/domain/delivery/migration/check/reads';
+import type { Plan } from '@perennial/domain/delivery/migration/plan/rules';
+import { writtenTables } from '@perennial/domain/delivery/migration/plan/written-tables';
+import type { Measured } from '@perennial/domain/delivery/migration/report/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 

@@ -1,9 +1,9 @@
 /** The facts that follow the sentence of a migration's approval: row counts, what is compared and what is not. */
 
-import type { Caveats } from '@perennial/domain/migration/coverage/rules';
-import { reasonIn } from '@perennial/domain/migration/draft/reasons';
-import type { ReportScope } from '@perennial/domain/migration/report/rules';
-import type { RowCounts } from '@perennial/domain/migration/run/rules';
+import type { Caveats } from '@perennial/domain/delivery/migration/coverage/rules';
+import { reasonIn } from '@perennial/domain/delivery/migration/draft/reasons';
+import type { ReportScope } from '@perennial/domain/delivery/migration/report/rules';
+import type { RowCounts } from '@perennial/domain/delivery/migration/run/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import { evidenceIn } from '@perennial/messages/message';

@@ -1,4 +1,4 @@
-import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { MigrationEvent, MigrationRecord } from '@perennial/domain/delivery/migration/run/rules';
 import { expect, test } from 'vitest';
 import { migrationText } from './migration.ts';
 

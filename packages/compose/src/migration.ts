@@ -4,8 +4,8 @@ import type {
   MigrationEvent,
   MigrationEventKind,
   MigrationRecord,
-} from '@perennial/domain/migration/run/rules';
-import { cleanUpText } from '@perennial/messages/abort';
+} from '@perennial/domain/delivery/migration/run/rules';
+import { cleanUpText } from '@perennial/messages/delivery/abort';
 import { label } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import { storedIn } from '@perennial/messages/stored/read';

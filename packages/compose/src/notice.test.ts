@@ -1,5 +1,5 @@
-import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { type EventKind, eventKinds } from '@perennial/domain/notice/rules';
+import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
+import { type EventKind, eventKinds } from '@perennial/domain/platform/notice/rules';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { formatInstant } from '@perennial/messages/format/time';
 import { locales } from '@perennial/messages/translate';

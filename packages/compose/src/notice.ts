@@ -1,10 +1,10 @@
 /** The text of a ticket event, for emails and the console's timeline. */
 
-import type { TicketEvent } from '@perennial/domain/audit/rules';
-import type { EventKind } from '@perennial/domain/notice/rules';
+import { attachmentsOf, isAnswer } from '@perennial/domain/desk/ticket/message/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
+import type { EventKind } from '@perennial/domain/platform/notice/rules';
 import { isRule } from '@perennial/domain/scope/rules';
-import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { formatDeadline, formatInstant } from '@perennial/messages/format/time';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';

@@ -1,9 +1,9 @@
 /** An opening position in words, for reports, the console and the CLI. */
-import type { Opening } from '@perennial/domain/opening/rules';
-import { yearMessages } from '@perennial/messages/contract-year';
+import type { Opening } from '@perennial/domain/contracts/opening/rules';
+import { openingMessages } from '@perennial/messages/contracts/opening';
+import { yearMessages } from '@perennial/messages/customers/contract-year';
 import { amountText } from '@perennial/messages/format/money';
 import { label } from '@perennial/messages/labels';
-import { openingMessages } from '@perennial/messages/opening';
 import type { Locale } from '@perennial/messages/translate';
 
 type Fact = [label: string, text: string];

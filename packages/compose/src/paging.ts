@@ -1,6 +1,6 @@
 import { oneLine } from '@perennial/domain/text/rules';
 import { mailMessages } from '@perennial/messages/mail';
-import { staffMailMessages } from '@perennial/messages/staff-mail';
+import { staffMailMessages } from '@perennial/messages/platform/staff-mail';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';

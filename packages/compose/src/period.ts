@@ -1,4 +1,4 @@
-import { layoutMessages } from '@perennial/messages/report-layout';
+import { layoutMessages } from '@perennial/messages/platform/report-layout';
 import type { Locale } from '@perennial/messages/translate';
 
 /** A period's name in words, such as `2026 年第 3 季度`. Any other text is returned unchanged. */

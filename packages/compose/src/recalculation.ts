@@ -1,6 +1,6 @@
-import type { RecalculationLine } from '@perennial/domain/recalculation/schema';
+import type { RecalculationLine } from '@perennial/domain/contracts/recalculation/schema';
+import { recalculationMessages } from '@perennial/messages/contracts/recalculation';
 import { signedAmountText } from '@perennial/messages/format/money';
-import { recalculationMessages } from '@perennial/messages/recalculation';
 import type { Locale } from '@perennial/messages/translate';
 
 type Listed = { currency: string; lines: readonly RecalculationLine[]; signedAt?: unknown };

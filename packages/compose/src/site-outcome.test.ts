@@ -1,4 +1,4 @@
-import { aSite } from '@perennial/domain/upgrade/testing/a-site';
+import { aSite } from '@perennial/domain/delivery/upgrade/testing/a-site';
 import { english, msg } from '@perennial/messages/message';
 import { expect, test } from 'vitest';
 import { customerOutcomeOf, siteOutcomeText } from './site-outcome.ts';

@@ -1,15 +1,24 @@
 /** Emails to a customer about the outcome of an upgrade at one of its sites. Tables, accounts and checks are named only in the report. */
 
-import { fileCount, type Loss, losesData, type TableLoss } from '@perennial/domain/upgrade/loss/rules';
-import type { SafetyCopy } from '@perennial/domain/upgrade/safety-copy/rules';
+import {
+  fileCount,
+  type Loss,
+  losesData,
+  type TableLoss,
+} from '@perennial/domain/delivery/upgrade/loss/rules';
+import type { SafetyCopy } from '@perennial/domain/delivery/upgrade/safety-copy/rules';
 import {
   dataCheck,
   hasReports,
   isBackOnOldVersion,
   type SiteEvent,
   type SiteUpgrade,
-} from '@perennial/domain/upgrade/site/rules';
-import { releaseCheck, type Writer, type WriterHold } from '@perennial/domain/upgrade/writer-hold/rules';
+} from '@perennial/domain/delivery/upgrade/site/rules';
+import {
+  releaseCheck,
+  type Writer,
+  type WriterHold,
+} from '@perennial/domain/delivery/upgrade/writer-hold/rules';
 import { formatInstant } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
 import { english, textsOf } from '@perennial/messages/message';

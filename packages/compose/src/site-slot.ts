@@ -1,6 +1,6 @@
 /** Emails that tell a customer that the upgrade of one of its sites has a new time, or is skipped. */
 
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { SiteUpgrade } from '@perennial/domain/delivery/upgrade/site/rules';
 import { formatDeadline } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';

@@ -1,8 +1,13 @@
 /** What the result mails to staff and to the customer both mention. */
 
-import { dataCheck, hasReports, type SiteUpgrade, type StepRun } from '@perennial/domain/upgrade/site/rules';
-import type { Writer, WriterHold } from '@perennial/domain/upgrade/writer-hold/rules';
-import { holdText } from '@perennial/domain/upgrade/writer-hold/text';
+import {
+  dataCheck,
+  hasReports,
+  type SiteUpgrade,
+  type StepRun,
+} from '@perennial/domain/delivery/upgrade/site/rules';
+import type { Writer, WriterHold } from '@perennial/domain/delivery/upgrade/writer-hold/rules';
+import { holdText } from '@perennial/domain/delivery/upgrade/writer-hold/text';
 import { formatInstant } from '@perennial/messages/format/time';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';

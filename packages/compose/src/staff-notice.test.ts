@@ -1,4 +1,4 @@
-import { eventKinds } from '@perennial/domain/notice/rules';
+import { eventKinds } from '@perennial/domain/platform/notice/rules';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { expect, test } from 'vitest';
 import { staffNoticeText, timeLeft } from './staff-notice.ts';

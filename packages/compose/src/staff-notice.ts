@@ -1,15 +1,16 @@
 /** Ticket notifications for the vendor's staff: whose ticket it is, who wrote what, and how much time is left. */
-import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { minuteMs } from '@perennial/domain/calendar/dates';
-import type { Reader } from '@perennial/domain/notice/subscribers';
+
+import { minuteMs } from '@perennial/domain/contracts/calendar/dates';
+import { sourceOf } from '@perennial/domain/desk/ticket/context/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
+import type { Reader } from '@perennial/domain/platform/notice/subscribers';
 import { oneLine, shorten } from '@perennial/domain/text/rules';
-import { sourceOf } from '@perennial/domain/ticket/context/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { formatDeadline } from '@perennial/messages/format/time';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
-import { staffMailMessages } from '@perennial/messages/staff-mail';
+import { staffMailMessages } from '@perennial/messages/platform/staff-mail';
 import type { Locale } from '@perennial/messages/translate';
 import { lines, paragraphs } from './lines.ts';
 import { actorName, eventText, type NameOf, type NoticeText } from './notice.ts';

@@ -1,11 +1,12 @@
 /** A ticket's context in words that keep facts and guesses apart. */
+
+import { correctableFields, sourceOf } from '@perennial/domain/desk/ticket/context/rules';
+import { questionsForRequester, takesOutageConfirmation } from '@perennial/domain/desk/ticket/outage';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { correctableFields, sourceOf } from '@perennial/domain/ticket/context/rules';
-import { questionsForRequester, takesOutageConfirmation } from '@perennial/domain/ticket/outage';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { contextMessages } from '@perennial/messages/desk/ticket-context';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
-import { contextMessages } from '@perennial/messages/ticket-context';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 

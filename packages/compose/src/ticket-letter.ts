@@ -1,10 +1,11 @@
 /** What a customer is sent about a ticket: a person's words first, then their name, then one link. */
-import type { TicketEvent } from '@perennial/domain/audit/rules';
-import type { Citation } from '@perennial/domain/chat/rules';
+
+import type { Citation } from '@perennial/domain/desk/chat/rules';
+import { isAnswer } from '@perennial/domain/desk/ticket/message/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import { eventForCustomer } from '@perennial/domain/desk/ticket/text-readers';
+import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
 import { shorten } from '@perennial/domain/text/rules';
-import { isAnswer } from '@perennial/domain/ticket/message/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
 import { formatDeadline } from '@perennial/messages/format/time';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';

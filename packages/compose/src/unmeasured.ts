@@ -1,11 +1,11 @@
 /** What every form of a report says about the time before a contract's records begin. */
 
-import { type Coverage, isConclusive } from '@perennial/domain/coverage/rules';
-import { percentText } from '@perennial/domain/metrics/percent';
-import type { Unmeasured } from '@perennial/domain/opening/rules';
-import type { WorkDone } from '@perennial/domain/work-done/rules';
+import { type Coverage, isConclusive } from '@perennial/domain/contracts/coverage/rules';
+import { percentText } from '@perennial/domain/contracts/metrics/percent';
+import type { Unmeasured } from '@perennial/domain/contracts/opening/rules';
+import type { WorkDone } from '@perennial/domain/contracts/work-done/rules';
+import { openingMessages } from '@perennial/messages/contracts/opening';
 import { minuteText } from '@perennial/messages/format/time';
-import { openingMessages } from '@perennial/messages/opening';
 import type { Locale } from '@perennial/messages/translate';
 import { coverageText, ticketFigureText, withCoverage } from './coverage.ts';
 import { entryFacts } from './opening.ts';

@@ -1,5 +1,5 @@
-import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { UpgradeRecord } from '@perennial/domain/delivery/upgrade/run/rules';
+import type { SiteUpgrade } from '@perennial/domain/delivery/upgrade/site/rules';
 import { expect, test } from 'vitest';
 import { isNotifiedSiteEvent, siteText, upgradeText } from './upgrade.ts';
 

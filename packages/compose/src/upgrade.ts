@@ -1,11 +1,13 @@
 /** Emails about an upgrade and about its sites. */
 
-import type { JsonValue } from '@perennial/domain/audit/rules';
-import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
-import { losesData } from '@perennial/domain/upgrade/loss/rules';
-import { lossLines } from '@perennial/domain/upgrade/loss/text';
-import type { UpgradeEvent, UpgradeEventKind, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import { copyCheck } from '@perennial/domain/upgrade/safety-copy/rules';
+import { losesData } from '@perennial/domain/delivery/upgrade/loss/rules';
+import { lossLines } from '@perennial/domain/delivery/upgrade/loss/text';
+import type {
+  UpgradeEvent,
+  UpgradeEventKind,
+  UpgradeRecord,
+} from '@perennial/domain/delivery/upgrade/run/rules';
+import { copyCheck } from '@perennial/domain/delivery/upgrade/safety-copy/rules';
 import {
   hasReports,
   isBackOnOldVersion,
@@ -13,17 +15,19 @@ import {
   type SiteEvent,
   type SiteEventKind,
   type SiteUpgrade,
-} from '@perennial/domain/upgrade/site/rules';
+} from '@perennial/domain/delivery/upgrade/site/rules';
+import type { JsonValue } from '@perennial/domain/platform/audit/rules';
+import { interruptedStep } from '@perennial/domain/platform/flow/interruption/rules';
+import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
+import { stepName } from '@perennial/messages/delivery/upgrade-step';
 import { formatInstant } from '@perennial/messages/format/time';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
-import { manualStepMessages } from '@perennial/messages/manual-step';
 import { textsOf } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
-import { stepName } from '@perennial/messages/upgrade-step';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 import { runSubject } from './run-subject.ts';

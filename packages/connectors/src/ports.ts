@@ -1,6 +1,6 @@
 /** What a check or a rollback step at a customer's site needs from the process that runs it. */
-import type { SecretName } from '@perennial/domain/migration/plan/rules';
-import { allowedAt, reservedFor, type SiteAllow } from '@perennial/domain/net/allow';
+import type { SecretName } from '@perennial/domain/delivery/migration/plan/rules';
+import { allowedAt, reservedFor, type SiteAllow } from '@perennial/domain/platform/net/allow';
 import type { AgentBox } from './upgrade/agent/port.ts';
 
 /** The site a step runs against; `connection` names a secret and never holds one. */

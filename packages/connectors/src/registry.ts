@@ -1,5 +1,5 @@
 /** Every way to roll back, by its `how`: a way the registers know and this does not is a compile error. */
-import type { RollbackStep } from '@perennial/domain/register/schema';
+import type { RollbackStep } from '@perennial/domain/customers/register/schema';
 import type { ConnectorDeps, RollbackOutcome, SiteTarget } from './ports.ts';
 import { rollbackCommand } from './rollback/command.ts';
 import { rollbackHttp } from './rollback/http.ts';

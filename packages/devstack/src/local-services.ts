@@ -1,7 +1,7 @@
 /** What `up` gives its services beyond what `serve` does. */
 
 import { join } from 'node:path';
-import { demoTenant } from '@perennial/domain/demo/rules';
+import { demoTenant } from '@perennial/domain/platform/demo/rules';
 import { runsFolder, whyNoRuns } from './demo/tour.ts';
 import type { Environment } from './env.ts';
 import type { StartOptions } from './options.ts';

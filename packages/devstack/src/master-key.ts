@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readKeyFiles } from '@perennial/store/master-key/file';
+import { readKeyFiles } from '@perennial/store/platform/master-key/file';
 
 export const masterKeyFile = (dir: string): string => join(dir, 'master-key');
 

@@ -2,7 +2,7 @@
 
 import { copyFileSync, existsSync, mkdtempSync, readdirSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { tourFile } from '@perennial/domain/demo/rules';
+import { tourFile } from '@perennial/domain/platform/demo/rules';
 import { anchorsFolder } from './anchors.ts';
 import { stagingFolder } from './daemons/staging.ts';
 import { storeFolders } from './daemons/store.ts';

@@ -3,7 +3,7 @@
  * supervisor would keep their 130 MB of modules for as long as the stack runs.
  */
 import { flushCompileCache } from 'node:module';
-import { becomePrimary } from '@perennial/store/local/replica-set';
+import { becomePrimary } from '@perennial/store/platform/local/replica-set';
 import type { DemoErp } from './demo/erp.ts';
 import { seedMailGateway } from './demo/mail.ts';
 import { type DemoTarget, seedDemo } from './demo/seed.ts';

@@ -1,5 +1,5 @@
-import type { JobDeclaration } from '@perennial/domain/background/rules';
-import type { Timing } from '@perennial/domain/periodic/rules';
+import type { JobDeclaration } from '@perennial/domain/platform/background/rules';
+import type { Timing } from '@perennial/domain/platform/periodic/rules';
 import type { Role } from '@perennial/domain/scope/rules';
 
 /** Plain data. `npm run generate` copies it into the tables that the platform's packages read. */

@@ -1,12 +1,12 @@
 /** The types of a module's `jobs.ts`, which only the worker loads. */
 
 import type { ConnectorHost } from '@perennial/connectors/ports';
-import type { Job, JobProgress } from '@perennial/domain/background/rules';
-import type { RunQueries } from '@perennial/domain/probe/batch';
-import type { CheckRequest, ProbeResult } from '@perennial/domain/probe/rules';
-import type { SiteTestRequest, TestItem } from '@perennial/domain/site-test/rules';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { SiteTestRequest, TestItem } from '@perennial/domain/delivery/site-test/rules';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
+import type { SiteUpgrade } from '@perennial/domain/delivery/upgrade/site/rules';
+import type { Job, JobProgress } from '@perennial/domain/platform/background/rules';
+import type { RunQueries } from '@perennial/domain/prevention/probe/batch';
+import type { CheckRequest, ProbeResult } from '@perennial/domain/prevention/probe/rules';
 import type { FeatureMeta } from '@perennial/feature-kit/define';
 import type { DisplayOf } from '@perennial/store/vendor-display';
 import type { Temporal } from '@perennial/temporal/connect';

@@ -1,5 +1,5 @@
-import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { AnyEnvelope } from '@perennial/domain/desk/ticket/commands/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { Store } from './store.ts';
 

@@ -1,8 +1,8 @@
-import type { Procedure } from '@perennial/domain/access/rules';
-import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import type { Procedure } from '@perennial/domain/platform/access/rules';
+import type { ApprovalRecord } from '@perennial/domain/platform/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Fact } from '@perennial/feature-kit/gate/facts';
-import type { DeliveryTranslate } from '@perennial/messages/delivery';
+import type { DeliveryTranslate } from '@perennial/messages/delivery/pages';
 import type { Message } from '@perennial/messages/message';
 import type { Locale } from '@perennial/messages/translate';
 import type { IntakeDeps } from './api-deps.ts';

@@ -1,11 +1,11 @@
-import type { Clause } from '@perennial/domain/concession/weakened';
-import type { ContractDraft } from '@perennial/domain/contract/rules';
-import type { Affects } from '@perennial/domain/distribution/rules';
-import type { RequirementSpec } from '@perennial/domain/requirement/rules';
+import type { Clause } from '@perennial/domain/contracts/concession/weakened';
+import type { ContractDraft } from '@perennial/domain/contracts/contract/rules';
+import type { Affects } from '@perennial/domain/delivery/distribution/rules';
+import type { RequirementSpec } from '@perennial/domain/quality/requirement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Entry, Work } from '@perennial/feature-kit/record/entry';
 import type { Locale } from '@perennial/messages/translate';
-import type { ContractVersion } from '@perennial/store/contract/port';
+import type { ContractVersion } from '@perennial/store/contracts/contract/port';
 import type { UseCaseDeps } from './deps.ts';
 import type { Report } from './report.ts';
 import type { Store } from './store.ts';

@@ -1,5 +1,5 @@
-import { isStandard, type RecordType, type StandardType } from '@perennial/domain/record/define';
-import type { RecordCollection } from '@perennial/domain/record/layout';
+import { isStandard, type RecordType, type StandardType } from '@perennial/domain/platform/record/define';
+import type { RecordCollection } from '@perennial/domain/platform/record/layout';
 import { records } from './registry/records.ts';
 
 /** Every record type, by the name of its collection and of its repository in the store. */

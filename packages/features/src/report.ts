@@ -1,4 +1,4 @@
-import type { Procedure } from '@perennial/domain/access/rules';
+import type { Procedure } from '@perennial/domain/platform/access/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Print } from '@perennial/feature-kit/report/report-file';
 import type { Handler } from 'hono';

@@ -1,17 +1,18 @@
 /** The same cells, read by every importer of sheets. */
+
+import { registers } from '@perennial/domain/customers/register/schema';
+import { columnMapSchema } from '@perennial/domain/desk/ticket-import/column-map';
 import { DomainError, type FieldFault, invalid } from '@perennial/domain/errors';
-import { registers } from '@perennial/domain/register/schema';
-import { columnMapSchema } from '@perennial/domain/ticket-import/column-map';
 import { sheetOf, xlsxOf } from '@perennial/tabular/testing/workbook';
 import { describe, expect, test } from 'vitest';
-import { readHolidayFile } from './calendar/api/holidays/read.ts';
-import { readSheet as readRegister } from './register/api/read-sheet.ts';
-import { collectFindings } from './register/workbook/findings.ts';
-import { readRows } from './register/workbook/read.ts';
-import { readDate } from './register/workbook/read-term.ts';
-import { readSheet as readRequirements } from './requirement/sheet/read.ts';
-import { readTableTickets } from './ticket-import/read/read-table.ts';
-import { readResults } from './training/api/read-results.ts';
+import { readHolidayFile } from './contracts/calendar/api/holidays/read.ts';
+import { readSheet as readRegister } from './customers/register/api/read-sheet.ts';
+import { collectFindings } from './customers/register/workbook/findings.ts';
+import { readRows } from './customers/register/workbook/read.ts';
+import { readDate } from './customers/register/workbook/read-term.ts';
+import { readTableTickets } from './desk/ticket-import/read/read-table.ts';
+import { readSheet as readRequirements } from './quality/requirement/sheet/read.ts';
+import { readResults } from './quality/training/api/read-results.ts';
 
 /** A string is a text cell. */
 type Cell = string | { number: string; style?: number };

@@ -15,8 +15,8 @@ import { masterKeyFile } from '@perennial/devstack/master-key';
 import { readJson } from '@perennial/devstack/process/files';
 import { type Ready, readReady } from '@perennial/devstack/ready';
 import { defaultAnchors } from '@perennial/intake/env';
-import { readKeyFiles } from '@perennial/store/master-key/file';
-import { type MasterKey, parseMasterKey } from '@perennial/store/master-key/ring';
+import { readKeyFiles } from '@perennial/store/platform/master-key/file';
+import { type MasterKey, parseMasterKey } from '@perennial/store/platform/master-key/ring';
 import { OperatorFailure } from './failure.ts';
 
 export type Target = {

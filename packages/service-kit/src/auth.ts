@@ -1,6 +1,7 @@
 /** Authentication: turns an API key or a session into the request's scope. */
-import { listedAt } from '@perennial/domain/access/site-contact';
+
 import { DomainError } from '@perennial/domain/errors';
+import { listedAt } from '@perennial/domain/platform/access/site-contact';
 import { isCustomerRole, type Role, type Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { MiddlewareHandler } from 'hono';

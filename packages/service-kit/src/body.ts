@@ -1,7 +1,7 @@
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { pointer } from '@perennial/domain/input/faults';
 import { halfCharacters } from '@perennial/domain/input/yaml/halves';
-import { noReason } from '@perennial/domain/reason/optional';
+import { noReason } from '@perennial/domain/platform/reason/optional';
 import { msg } from '@perennial/messages/message';
 import type { Context } from 'hono';
 import { z } from 'zod';

@@ -1,5 +1,5 @@
 /** Settings are read once, at start. If any is invalid, the process lists all errors and exits. */
-import { parseSiteAllow } from '@perennial/domain/net/allow';
+import { parseSiteAllow } from '@perennial/domain/platform/net/allow';
 import { z } from 'zod';
 
 export type EnvFaults = { name: string; message: string }[];

@@ -1,5 +1,5 @@
-import { currentTraceparent } from '@perennial/domain/trace/context';
-import { parseTraceparent } from '@perennial/domain/trace/rules';
+import { currentTraceparent } from '@perennial/domain/platform/trace/context';
+import { parseTraceparent } from '@perennial/domain/platform/trace/rules';
 import { type Logger, pino, stdSerializers } from 'pino';
 
 export type { Logger } from 'pino';

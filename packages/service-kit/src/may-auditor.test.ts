@@ -1,4 +1,4 @@
-import type { AuditGrant } from '@perennial/domain/access/auditor';
+import type { AuditGrant } from '@perennial/domain/platform/access/auditor';
 import type { Role, Scope } from '@perennial/domain/scope/rules';
 import { expect, test } from 'vitest';
 import { admitAuditors } from './may-auditor.ts';

@@ -1,8 +1,9 @@
 /**
  * Admits an auditor who has a valid grant, limits reads to the grant's period, and audits each read before it happens.
  */
-import { type AuditGrant, judgeAuditor } from '@perennial/domain/access/auditor';
+
 import { DomainError } from '@perennial/domain/errors';
+import { type AuditGrant, judgeAuditor } from '@perennial/domain/platform/access/auditor';
 import { rolesOf, type Scope } from '@perennial/domain/scope/rules';
 import type { Admission } from './may-guard.ts';
 

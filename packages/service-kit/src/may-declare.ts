@@ -1,5 +1,5 @@
 /** The permission of each route. An undeclared route is not served; see `may-guard.ts`. */
-import type { Action } from '@perennial/domain/access/policy';
+import type { Action } from '@perennial/domain/platform/access/policy';
 
 /** An action of the policy, or the reason why the route is public. */
 export type Permission = Action | { readonly public: string };

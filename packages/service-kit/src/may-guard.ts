@@ -1,5 +1,5 @@
 /** Authorizes each request by its route's permission, before the handler runs. */
-import type { Action } from '@perennial/domain/access/policy';
+import type { Action } from '@perennial/domain/platform/access/policy';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { MiddlewareHandler } from 'hono';
 import { matchedRoutes } from 'hono/route';

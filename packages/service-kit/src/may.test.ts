@@ -1,6 +1,6 @@
-import { procedures } from '@perennial/domain/access/rules';
+import { commandNames } from '@perennial/domain/desk/ticket/rules';
+import { procedures } from '@perennial/domain/platform/access/rules';
 import { isCustomerRole, type Role, roles, type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { commandNames } from '@perennial/domain/ticket/rules';
 import { expect, test } from 'vitest';
 import { requireAction, requireCommand } from './may.ts';
 

@@ -1,7 +1,7 @@
-import { type Action, may, refusalOf } from '@perennial/domain/access/policy';
+import type { CommandName } from '@perennial/domain/desk/ticket/rules';
 import { DomainError } from '@perennial/domain/errors';
+import { type Action, may, refusalOf } from '@perennial/domain/platform/access/policy';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { CommandName } from '@perennial/domain/ticket/rules';
 
 /** @throws DomainError `auth.forbidden` */
 export const requireAction = (scope: Scope, action: Action): void => {

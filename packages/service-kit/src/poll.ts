@@ -1,6 +1,6 @@
 /** The one polling loop. Periodic work belongs in the `periodic-work` workflow, unless it must react within a second. */
 import { setTimeout as wait } from 'node:timers/promises';
-import type { WakeUps } from '@perennial/domain/background/wake-ups';
+import type { WakeUps } from '@perennial/domain/platform/background/wake-ups';
 
 export type PollOptions = {
   /**

@@ -1,5 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
-import { reasonIfChanged, reasonText } from '@perennial/domain/reason/schema';
+import { reasonIfChanged, reasonText } from '@perennial/domain/platform/reason/schema';
 import * as fc from 'fast-check';
 import { Hono } from 'hono';
 import { expect, test } from 'vitest';

@@ -4,9 +4,9 @@
  */
 
 import type { FieldFault } from '@perennial/domain/errors';
-import { noReason } from '@perennial/domain/reason/optional';
-import { maxReason } from '@perennial/domain/reason/schema';
-import { reasonWanted, requireReason } from '@perennial/domain/reason/wanted';
+import { noReason } from '@perennial/domain/platform/reason/optional';
+import { maxReason } from '@perennial/domain/platform/reason/schema';
+import { reasonWanted, requireReason } from '@perennial/domain/platform/reason/wanted';
 import { type Message, msg } from '@perennial/messages/message';
 import type { Context } from 'hono';
 import { z } from 'zod';

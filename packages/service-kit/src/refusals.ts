@@ -3,13 +3,13 @@
  * and writes only the 1st, 2nd, 4th, 8th ... of an hour.
  */
 
-import { hourMs } from '@perennial/domain/calendar/dates';
-import type { Scope } from '@perennial/domain/scope/rules';
+import { hourMs } from '@perennial/domain/contracts/calendar/dates';
 import {
   isWorthWriting,
   type SecurityDetail,
   type SecurityKind,
-} from '@perennial/domain/security-event/rules';
+} from '@perennial/domain/platform/security-event/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { Logger } from './logger.ts';
 
 /** `procedure` is the route's pattern, never the requested path. */

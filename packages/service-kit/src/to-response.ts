@@ -1,4 +1,4 @@
-import { isoIn } from '@perennial/domain/calendar/iso';
+import { isoIn } from '@perennial/domain/contracts/calendar/iso';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { present } from './response.ts';
 

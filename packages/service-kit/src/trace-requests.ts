@@ -1,5 +1,5 @@
-import { currentTraceparent } from '@perennial/domain/trace/context';
-import { parseTraceparent, traceHeader } from '@perennial/domain/trace/rules';
+import { currentTraceparent } from '@perennial/domain/platform/trace/context';
+import { parseTraceparent, traceHeader } from '@perennial/domain/platform/trace/rules';
 import type { Context, MiddlewareHandler } from 'hono';
 import { routePath } from 'hono/route';
 import { inSpan, isTracing } from './tracing.ts';

@@ -11,7 +11,7 @@ import {
   TraceIdRatioBasedSampler,
   TracerProvider,
 } from '@opentelemetry/sdk-trace';
-import { formatTraceparent, parseTraceparent } from '@perennial/domain/trace/rules';
+import { formatTraceparent, parseTraceparent } from '@perennial/domain/platform/trace/rules';
 import type { Logger } from './logger.ts';
 
 export type SpanOptions = {

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { currentTraceparent } from '@perennial/domain/trace/context';
+import { currentTraceparent } from '@perennial/domain/platform/trace/context';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { createApp } from './app.ts';
 import { parseEnv, tracingSettings } from './env.ts';

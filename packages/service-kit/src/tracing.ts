@@ -2,7 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Attributes } from '@opentelemetry/api';
 import { DomainError } from '@perennial/domain/errors';
-import { currentTraceparent, withTraceparent } from '@perennial/domain/trace/context';
+import { currentTraceparent, withTraceparent } from '@perennial/domain/platform/trace/context';
 import type { Logger } from './logger.ts';
 import type { OpenSpan, SpanOptions, Tracing } from './tracing-sdk.ts';
 

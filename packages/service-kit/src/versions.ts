@@ -1,8 +1,12 @@
 /** ETag and If-Match, for the routes that name their `record`. */
-import { may } from '@perennial/domain/access/policy';
+import { may } from '@perennial/domain/platform/access/policy';
+import {
+  type Precondition,
+  requireMatch,
+  withPrecondition,
+} from '@perennial/domain/platform/version/precondition';
+import { absentEtag } from '@perennial/domain/platform/version/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { type Precondition, requireMatch, withPrecondition } from '@perennial/domain/version/precondition';
-import { absentEtag } from '@perennial/domain/version/rules';
 import type { Context } from 'hono';
 import type { AppEnv } from './app-env.ts';
 import type { Method, Permission, Routed } from './may-declare.ts';

@@ -1,8 +1,8 @@
 /** A change needs a reason, a first write and one that changes nothing need none: decided in the write's own transaction. */
-import type { Calendar } from '@perennial/domain/calendar/rules';
-import { calendarFile } from '@perennial/domain/calendar/schema';
-import { contractRow } from '@perennial/domain/contract/schema';
-import { customerRow } from '@perennial/domain/register/schema';
+import type { Calendar } from '@perennial/domain/contracts/calendar/rules';
+import { calendarFile } from '@perennial/domain/contracts/calendar/schema';
+import { contractRow } from '@perennial/domain/contracts/contract/schema';
+import { customerRow } from '@perennial/domain/customers/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';

@@ -1,9 +1,9 @@
-import { displayOfStaff } from '@perennial/domain/flow/display/of-vendor';
-import type { Display } from '@perennial/domain/flow/display/rules';
+import { displayOfStaff } from '@perennial/domain/platform/flow/display/of-vendor';
+import type { Display } from '@perennial/domain/platform/flow/display/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { everyItem } from './every-item.ts';
 import type { PlatformStore } from './open.ts';
-import { withReferenceData } from './reference/unit.ts';
+import { withReferenceData } from './platform/reference/unit.ts';
 
 export type DisplayOf = (tenant: string) => Promise<Display>;
 

@@ -1,5 +1,5 @@
 /** Dates and times as people and spreadsheets write them. */
-import { instantOf } from '@perennial/domain/calendar/zone';
+import { instantOf } from '@perennial/domain/contracts/calendar/zone';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { type Message, msg } from '@perennial/messages/message';
 

@@ -1,7 +1,12 @@
 /** Turns a cell into what its author saw, or into a doubt. Every import and every migration reads its cells here. */
+
+import {
+  amountText,
+  parseAmount,
+  parseDisplayedAmount,
+} from '@perennial/domain/delivery/migration/value/amount';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { splitCurrency } from '@perennial/domain/input/money';
-import { amountText, parseAmount, parseDisplayedAmount } from '@perennial/domain/migration/value/amount';
 import { cellText, isErrorText } from './cell-text.ts';
 import { type Cell, displayedText, roundedDateText, storedText, uncalculated } from './workbook/cell.ts';
 import { type Notation, notationOf, powerIn } from './workbook/notation.ts';

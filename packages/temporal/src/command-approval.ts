@@ -1,5 +1,5 @@
-import type { ApprovalState } from '@perennial/domain/approval/rules';
 import { refusedBy } from '@perennial/domain/errors';
+import type { ApprovalState } from '@perennial/domain/platform/approval/rules';
 import { msg } from '@perennial/messages/message';
 import { type Client, WorkflowNotFoundError } from '@temporalio/client';
 import { asDomainError } from './failures.ts';

@@ -1,7 +1,7 @@
+import type { MigrationCommand } from '@perennial/domain/delivery/migration/run/commands/rules';
+import { refusals } from '@perennial/domain/delivery/migration/run/refusals/rules';
+import type { RunState } from '@perennial/domain/delivery/migration/run/rules';
 import { type DomainError, refusedBy } from '@perennial/domain/errors';
-import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
-import { refusals } from '@perennial/domain/migration/run/refusals/rules';
-import type { RunState } from '@perennial/domain/migration/run/rules';
 import type { Client } from '@temporalio/client';
 import { type Commanded, commandRun } from './command-run.ts';
 

@@ -1,4 +1,4 @@
-import { type AnyEnvelope, actionUpdate } from '@perennial/domain/ticket/commands/rules';
+import { type AnyEnvelope, actionUpdate } from '@perennial/domain/desk/ticket/commands/rules';
 import type { Client } from '@temporalio/client';
 import { asDomainError } from './failures.ts';
 import { updateIdOf } from './update-id.ts';

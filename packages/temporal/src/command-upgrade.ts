@@ -1,9 +1,9 @@
+import type { UpgradeCommand } from '@perennial/domain/delivery/upgrade/run/commands/rules';
+import { upgradeRefusals } from '@perennial/domain/delivery/upgrade/run/refusals/rules';
+import type { UpgradeState } from '@perennial/domain/delivery/upgrade/run/rules';
+import type { SiteCommand } from '@perennial/domain/delivery/upgrade/site/commands/rules';
+import type { SiteState } from '@perennial/domain/delivery/upgrade/site/rules';
 import { type DomainError, refusedBy } from '@perennial/domain/errors';
-import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
-import { upgradeRefusals } from '@perennial/domain/upgrade/run/refusals/rules';
-import type { UpgradeState } from '@perennial/domain/upgrade/run/rules';
-import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
-import type { SiteState } from '@perennial/domain/upgrade/site/rules';
 import { type Client, WithStartWorkflowOperation } from '@temporalio/client';
 import type { Workflow } from '@temporalio/common';
 import { type Commanded, commandRun } from './command-run.ts';

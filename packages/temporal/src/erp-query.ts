@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { DomainError } from '@perennial/domain/errors';
-import type { QueryBatch } from '@perennial/domain/probe/batch';
-import type { ProbeResult } from '@perennial/domain/probe/rules';
+import type { QueryBatch } from '@perennial/domain/prevention/probe/batch';
+import type { ProbeResult } from '@perennial/domain/prevention/probe/rules';
 import { msg } from '@perennial/messages/message';
 import { type Client, WorkflowFailedError } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';

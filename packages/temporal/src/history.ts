@@ -1,6 +1,6 @@
 /** Reads a record's past from its workflow history. Needs no worker, and works for closed workflows too. */
-import { isSameRecord, type RecordIdentity } from '@perennial/domain/flow/identity/rules';
-import { joined, type Part, sinceOf } from '@perennial/domain/flow/parts/rules';
+import { isSameRecord, type RecordIdentity } from '@perennial/domain/platform/flow/identity/rules';
+import { joined, type Part, sinceOf } from '@perennial/domain/platform/flow/parts/rules';
 import type { Client, WorkflowHandle } from '@temporalio/client';
 import type { Payload } from '@temporalio/common';
 import { unlessGone } from './failures.ts';

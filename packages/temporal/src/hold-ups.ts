@@ -1,8 +1,8 @@
 /** What holds up the copies of a run and the profile before them, as their workers say it in heartbeats. */
 
+import { copyTableId, loadOf } from '@perennial/domain/delivery/migration/run/load/rules';
+import type { HoldUp, MigrationRecord } from '@perennial/domain/delivery/migration/run/rules';
 import { memberOf } from '@perennial/domain/input/salvage';
-import { copyTableId, loadOf } from '@perennial/domain/migration/run/load/rules';
-import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { type Coded, fromField, type Text, toField } from '@perennial/messages/message';
 import type { Client, WorkflowExecutionDescription } from '@temporalio/client';
 import { isGone, isTransient } from './failures.ts';

@@ -1,4 +1,4 @@
-import { type Job, type JobKind, jobKinds } from '@perennial/domain/background/rules';
+import { type Job, type JobKind, jobKinds } from '@perennial/domain/platform/background/rules';
 
 /** Workflow ids are business keys, made here and nowhere else. */
 export const ticketWorkflowId = (tenant: string, no: string): string => `ticket/${tenant}/${no}`;

@@ -1,5 +1,5 @@
 /** What the server knows of a workflow's health. Needs no worker and reads no payload. */
-import { divergedFailure } from '@perennial/domain/flow/identity/rules';
+import { divergedFailure } from '@perennial/domain/platform/flow/identity/rules';
 import { type Client, isGrpcServiceError } from '@temporalio/client';
 import type { Execution } from './lineage.ts';
 

@@ -1,4 +1,4 @@
-import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
+import type { MigrationCommand } from '@perennial/domain/delivery/migration/run/commands/rules';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';

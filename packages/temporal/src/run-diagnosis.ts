@@ -3,7 +3,7 @@ import {
   diagnosisLimits,
   type Finding,
   type RunResult,
-} from '@perennial/domain/diagnosis/rules';
+} from '@perennial/domain/prevention/diagnosis/rules';
 import {
   type Client,
   isGrpcDeadlineError,

@@ -1,4 +1,4 @@
-import type { Translate } from '@perennial/domain/flow/display/rules';
+import type { Translate } from '@perennial/domain/platform/flow/display/rules';
 
 /** The paragraph of links in the details of a migration or an upgrade; none without a URL. `page` is in the console. */
 export const runLinks = (t: Translate, link: string | undefined, page?: string): string[] =>

@@ -1,5 +1,5 @@
+import type { JobRef } from '@perennial/domain/delivery/migration/job/rules';
 import { DomainError } from '@perennial/domain/errors';
-import type { JobRef } from '@perennial/domain/migration/job/rules';
 import { msg } from '@perennial/messages/message';
 import { type Client, WorkflowExecutionAlreadyStartedError, WorkflowFailedError } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';

@@ -1,7 +1,7 @@
 /** The Schedules of periodic work. In Temporal UI an operator can pause, trigger or change each one. */
 
-import { hourMs } from '@perennial/domain/calendar/dates';
-import { periodicGroups, periodicWorkflow, type Timing } from '@perennial/domain/periodic/rules';
+import { hourMs } from '@perennial/domain/contracts/calendar/dates';
+import { periodicGroups, periodicWorkflow, type Timing } from '@perennial/domain/platform/periodic/rules';
 import {
   Client,
   type ClientOptions,

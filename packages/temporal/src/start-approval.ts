@@ -1,5 +1,10 @@
-import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import { approvalNote, type Display, describedAs, translator } from '@perennial/domain/flow/display/rules';
+import type { ApprovalRecord } from '@perennial/domain/platform/approval/rules';
+import {
+  approvalNote,
+  type Display,
+  describedAs,
+  translator,
+} from '@perennial/domain/platform/flow/display/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { Client } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';

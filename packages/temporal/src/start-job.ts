@@ -5,7 +5,7 @@ import {
   type JobKind,
   jobPriority,
   wakeSignal,
-} from '@perennial/domain/background/rules';
+} from '@perennial/domain/platform/background/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { Client } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';

@@ -1,5 +1,5 @@
-import { type Display, describedAs, translator } from '@perennial/domain/flow/display/rules';
-import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { MigrationRecord } from '@perennial/domain/delivery/migration/run/rules';
+import { type Display, describedAs, translator } from '@perennial/domain/platform/flow/display/rules';
 import { markdownText, summaryLine } from '@perennial/domain/text/rules';
 import type { Client } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';

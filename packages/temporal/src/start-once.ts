@@ -1,5 +1,9 @@
-import { isSameRecord, numberConflict, type RecordIdentity } from '@perennial/domain/flow/identity/rules';
-import { inParts } from '@perennial/domain/flow/parts/rules';
+import {
+  isSameRecord,
+  numberConflict,
+  type RecordIdentity,
+} from '@perennial/domain/platform/flow/identity/rules';
+import { inParts } from '@perennial/domain/platform/flow/parts/rules';
 import {
   type Client,
   WorkflowExecutionAlreadyStartedError,

@@ -1,6 +1,6 @@
-import { type Display, describedAs, waveName } from '@perennial/domain/flow/display/rules';
+import type { SiteUpgrade } from '@perennial/domain/delivery/upgrade/site/rules';
+import { type Display, describedAs, waveName } from '@perennial/domain/platform/flow/display/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { WorkflowStartOptions } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';
 import { upgradeWorkflowId, waveWorkflowId } from './ids.ts';

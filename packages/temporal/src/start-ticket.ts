@@ -1,8 +1,8 @@
-import { type Display, translator } from '@perennial/domain/flow/display/rules';
-import type { RecordIdentity } from '@perennial/domain/flow/identity/rules';
+import type { Level } from '@perennial/domain/desk/ticket/rules';
+import { taskPriority } from '@perennial/domain/desk/ticket/scheduling/rules';
+import { type Display, translator } from '@perennial/domain/platform/flow/display/rules';
+import type { RecordIdentity } from '@perennial/domain/platform/flow/identity/rules';
 import { markdownText, summaryLine } from '@perennial/domain/text/rules';
-import type { Level } from '@perennial/domain/ticket/rules';
-import { taskPriority } from '@perennial/domain/ticket/scheduling/rules';
 import type { Client } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';
 import { searchAttributes } from './search-attributes.ts';

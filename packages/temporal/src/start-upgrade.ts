@@ -1,6 +1,6 @@
-import { type Display, describedAs, translator } from '@perennial/domain/flow/display/rules';
+import type { UpgradeRecord } from '@perennial/domain/delivery/upgrade/run/rules';
+import { type Display, describedAs, translator } from '@perennial/domain/platform/flow/display/rules';
 import { markdownText, summaryLine } from '@perennial/domain/text/rules';
-import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { Client } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';
 import { runLinks, upgradeListLinks } from './run-links.ts';

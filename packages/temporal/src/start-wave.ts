@@ -1,5 +1,5 @@
-import { type Display, describedAs, waveName } from '@perennial/domain/flow/display/rules';
-import { inParts } from '@perennial/domain/flow/parts/rules';
+import { type Display, describedAs, waveName } from '@perennial/domain/platform/flow/display/rules';
+import { inParts } from '@perennial/domain/platform/flow/parts/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { Client } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';

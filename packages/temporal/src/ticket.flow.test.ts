@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:net';
-import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
+import type { AnyEnvelope } from '@perennial/domain/desk/ticket/commands/rules';
 import type { Client } from '@temporalio/client';
 import { afterAll, beforeAll, expect, inject, test } from 'vitest';
 import { commandTicket } from './command-ticket.ts';

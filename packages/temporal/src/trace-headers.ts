@@ -1,5 +1,5 @@
-import { currentTraceparent } from '@perennial/domain/trace/context';
-import { traceHeader } from '@perennial/domain/trace/rules';
+import { currentTraceparent } from '@perennial/domain/platform/trace/context';
+import { traceHeader } from '@perennial/domain/platform/trace/rules';
 import type { WorkflowClientInterceptor } from '@temporalio/client';
 import { defaultPayloadConverter, type Headers } from '@temporalio/common';
 

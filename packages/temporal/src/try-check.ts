@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
+import { type SiteTestRequest, siteTestMs, type TestItem } from '@perennial/domain/delivery/site-test/rules';
 import { DomainError } from '@perennial/domain/errors';
-import type { CheckRequest, ProbeResult } from '@perennial/domain/probe/rules';
-import { type SiteTestRequest, siteTestMs, type TestItem } from '@perennial/domain/site-test/rules';
+import type { CheckRequest, ProbeResult } from '@perennial/domain/prevention/probe/rules';
 import { msg } from '@perennial/messages/message';
 import { type Client, WorkflowFailedError } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';

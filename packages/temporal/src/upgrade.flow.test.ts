@@ -1,4 +1,4 @@
-import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
+import type { SiteCommand } from '@perennial/domain/delivery/upgrade/site/commands/rules';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';

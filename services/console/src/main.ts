@@ -1,5 +1,5 @@
 import { serve } from '@hono/node-server';
-import { linkPath } from '@perennial/domain/upgrade/agent/rules';
+import { linkPath } from '@perennial/domain/delivery/upgrade/agent/rules';
 import { withClientAddress } from '@perennial/service-kit/client-address';
 import { releaseStartUpMemory } from '@perennial/service-kit/collect-garbage';
 import { createLogger } from '@perennial/service-kit/logger';

@@ -1,8 +1,8 @@
 /** Proxies a request to another service with its path, cookie and origin unchanged. Responses are streamed. */
 
 import { DomainError } from '@perennial/domain/errors';
-import { currentTraceparent } from '@perennial/domain/trace/context';
-import { traceHeader } from '@perennial/domain/trace/rules';
+import { currentTraceparent } from '@perennial/domain/platform/trace/context';
+import { traceHeader } from '@perennial/domain/platform/trace/rules';
 import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';
 import { clientAddressOf, proxySecretHeader } from '@perennial/service-kit/client-address';

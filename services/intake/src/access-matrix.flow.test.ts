@@ -1,11 +1,11 @@
 /** Procedure x role x tenant, generated from the routes: what HTTP answers is what the policy says. */
 
 import { randomBytes } from 'node:crypto';
-import { type Action, type Asker, may } from '@perennial/domain/access/policy';
-import { customerRow, personRow } from '@perennial/domain/register/schema';
+import { customerRow, personRow } from '@perennial/domain/customers/register/schema';
+import { type Action, type Asker, may } from '@perennial/domain/platform/access/policy';
 import { isCustomerRole, type Role, roles, systemActor } from '@perennial/domain/scope/rules';
-import { sealOnce } from '@perennial/features/audit/actions/sealer';
-import { aRun, aSpec } from '@perennial/features/revalidation/testing/facts';
+import { sealOnce } from '@perennial/features/platform/audit/actions/sealer';
+import { aRun, aSpec } from '@perennial/features/quality/revalidation/testing/facts';
 import { type Acme, seedAcme } from '@perennial/features/testing/acme';
 import { chooseSettings } from '@perennial/features/testing/settings';
 import { auditGrant, morning, openWorld, type World } from '@perennial/features/testing/world';

@@ -1,7 +1,7 @@
 /** What an auditor reads of everything that has a time: with a period around it all of it, with another one nothing. */
 import { randomBytes } from 'node:crypto';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { sealOnce } from '@perennial/features/audit/actions/sealer';
+import { sealOnce } from '@perennial/features/platform/audit/actions/sealer';
 import { type Acme, seedAcme } from '@perennial/features/testing/acme';
 import { morning, openWorld, type World } from '@perennial/features/testing/world';
 import { createLogger } from '@perennial/service-kit/logger';

@@ -1,5 +1,5 @@
-import { isOwnRegister, ownRecordRoutes } from '@perennial/domain/reason/optional';
-import { absentEtag } from '@perennial/domain/version/rules';
+import { isOwnRegister, ownRecordRoutes } from '@perennial/domain/platform/reason/optional';
+import { absentEtag } from '@perennial/domain/platform/version/rules';
 import type { Store } from '@perennial/features/store';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import type { Context, MiddlewareHandler } from 'hono';

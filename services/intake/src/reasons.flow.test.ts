@@ -1,7 +1,7 @@
 /** Whatever changes or deletes something is told why, and the trail keeps it. */
 
-import type { ReadEvent } from '@perennial/domain/audit/rules';
-import { noReason, ownRecordRoutes } from '@perennial/domain/reason/optional';
+import type { ReadEvent } from '@perennial/domain/platform/audit/rules';
+import { noReason, ownRecordRoutes } from '@perennial/domain/platform/reason/optional';
 import type { Change, Row } from '@perennial/features/testing/reasons/row';
 import { reasonTable } from '@perennial/features/testing/reasons/table';
 import { openReasons, type ReasonsWorld } from '@perennial/features/testing/reasons/world';

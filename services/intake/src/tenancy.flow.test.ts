@@ -1,16 +1,16 @@
 /** Every route, asked by those it does not belong to. A route that is not in the table fails the first test. */
 
-import { siteContactActions } from '@perennial/domain/access/site-contact';
-import { creditCommands } from '@perennial/domain/credit/rules';
-import { postedCommands } from '@perennial/domain/ticket/rules';
-import { widgetRoutes } from '@perennial/features/field-work/testing/access-cases';
+import { creditCommands } from '@perennial/domain/contracts/credit/rules';
+import { postedCommands } from '@perennial/domain/desk/ticket/rules';
+import { siteContactActions } from '@perennial/domain/platform/access/site-contact';
+import { widgetRoutes } from '@perennial/features/billing/field-work/testing/access-cases';
+import { surveyLinkRoutes } from '@perennial/features/quality/training/testing/access-cases';
 import { featureTenancyRows } from '@perennial/features/testing/access-cases';
 import { type Acme, seedAcme } from '@perennial/features/testing/acme';
 import { notice2027, officeYaml } from '@perennial/features/testing/files';
 import type { TenancyRow as Row } from '@perennial/features/testing/tenancy-row';
 import { aBody } from '@perennial/features/testing/tenant';
 import { type Caller, openWorld, type World } from '@perennial/features/testing/world';
-import { surveyLinkRoutes } from '@perennial/features/training/testing/access-cases';
 import { declaredIn } from '@perennial/service-kit/may-declare';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 

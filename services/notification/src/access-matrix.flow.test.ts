@@ -1,5 +1,5 @@
 /** Procedure x role x tenant of this service, generated from its routes. */
-import { type Action, type Asker, may } from '@perennial/domain/access/policy';
+import { type Action, type Asker, may } from '@perennial/domain/platform/access/policy';
 import { isCustomerRole, type Role, roles, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import { createLogger } from '@perennial/service-kit/logger';

@@ -12,7 +12,7 @@ import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
-import { serviceKeyRing } from '@perennial/store/master-key/file';
+import { serviceKeyRing } from '@perennial/store/platform/master-key/file';
 import { createNotification } from './app.ts';
 import { runDispatcher } from './dispatch/dispatch.ts';
 import { mailRate } from './dispatch/mail-rate.ts';

@@ -1,9 +1,9 @@
 /** Procedure x role x tenant of this service, generated from its routes and its router. */
 
-import { type Action, may } from '@perennial/domain/access/policy';
-import { procedures as actions } from '@perennial/domain/access/rules';
-import { aReconciliation } from '@perennial/domain/migration/report/testing/a-reconciliation';
-import { aReport } from '@perennial/domain/migration/report/testing/a-run';
+import { aReconciliation } from '@perennial/domain/delivery/migration/report/testing/a-reconciliation';
+import { aReport } from '@perennial/domain/delivery/migration/report/testing/a-run';
+import { type Action, may } from '@perennial/domain/platform/access/policy';
+import { procedures as actions } from '@perennial/domain/platform/access/rules';
 import { isCustomerRole, type Role, roles, type Scope } from '@perennial/domain/scope/rules';
 import { reportFormats } from '@perennial/feature-kit/report/report-file';
 import { declaredIn } from '@perennial/service-kit/may-declare';

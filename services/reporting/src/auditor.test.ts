@@ -1,5 +1,5 @@
 /** An auditor asks as everybody does, and by a grant. */
-import type { AuditGrant } from '@perennial/domain/access/auditor';
+import type { AuditGrant } from '@perennial/domain/platform/access/auditor';
 import { admitAuditors } from '@perennial/service-kit/may-auditor';
 import { expect, test } from 'vitest';
 import { routesFor } from './testing/app.ts';

@@ -1,5 +1,5 @@
-import { mayCall } from '@perennial/domain/access/rules';
 import { DomainError } from '@perennial/domain/errors';
+import { mayCall } from '@perennial/domain/platform/access/rules';
 import { isCustomerRole, roles } from '@perennial/domain/scope/rules';
 import { coded } from '@perennial/messages/message';
 import { expect, test } from 'vitest';

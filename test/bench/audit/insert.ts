@@ -1,6 +1,6 @@
 import { systemActor } from '@perennial/domain/scope/rules';
-import { type TwoWays, twoWays } from '@perennial/store/audit/testing/two-ways';
-import type { TicketRepository } from '@perennial/store/ticket/repository';
+import type { TicketRepository } from '@perennial/store/desk/ticket/repository';
+import { type TwoWays, twoWays } from '@perennial/store/platform/audit/testing/two-ways';
 import { percentile, type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import type { Part } from '../part.ts';

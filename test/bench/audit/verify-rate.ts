@@ -1,5 +1,5 @@
-import { aBundle } from '@perennial/domain/audit/bundle/testing/a-bundle';
-import { verifyBundle } from '@perennial/domain/audit/bundle/verify';
+import { aBundle } from '@perennial/domain/platform/audit/bundle/testing/a-bundle';
+import { verifyBundle } from '@perennial/domain/platform/audit/bundle/verify';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import { rateOf } from '../clocks/rate.ts';
 import type { Part } from '../part.ts';

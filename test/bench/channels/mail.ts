@@ -2,8 +2,8 @@
 
 import { randomBytes } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
-import { imapKind } from '@perennial/domain/channel/kinds/email';
-import { personRow } from '@perennial/domain/register/schema';
+import { personRow } from '@perennial/domain/customers/register/schema';
+import { imapKind } from '@perennial/domain/desk/channel/kinds/email';
 import { everyItem } from '@perennial/store/every-item';
 import { percentileOf, resultOf } from '@perennial/testkit/bench/statistics';
 import { type Dovecot, dovecotPassword, startDovecot } from '@perennial/testkit/channels/dovecot';

@@ -1,6 +1,6 @@
 /** Against a local WeCom, so the figures leave out the network and WeCom itself. */
 import { setTimeout as wait } from 'node:timers/promises';
-import { personRow, rotaRow } from '@perennial/domain/register/schema';
+import { personRow, rotaRow } from '@perennial/domain/customers/register/schema';
 import { percentileOf } from '@perennial/testkit/bench/statistics';
 import { type Callback, clickOf } from '@perennial/testkit/channels/fake-wecom/callbacks';
 import { type FakeWecom, fakeWecom } from '@perennial/testkit/channels/fake-wecom/server';

@@ -1,6 +1,10 @@
 /** The chat's answers to questions that were kept aside while the ranking was tuned. All are model-written and model-labelled. */
-import { isWorthAsking, judgeOutage } from '@perennial/domain/inbound/urgency/judge';
-import { measureAnswers, rowsOf, writeArticle } from '@perennial/features/article/queries/testing/measure';
+import { isWorthAsking, judgeOutage } from '@perennial/domain/desk/inbound/urgency/judge';
+import {
+  measureAnswers,
+  rowsOf,
+  writeArticle,
+} from '@perennial/features/desk/article/queries/testing/measure';
 import { openStore } from '@perennial/features/open-store';
 import { percentileOf, resultOf } from '@perennial/testkit/bench/statistics';
 import { startStack } from '@perennial/testkit/stack/start';

@@ -1,5 +1,5 @@
 /** One due instant ten years ahead, by a calendar that has never been used. */
-import { compileCalendar } from '@perennial/domain/calendar/compile';
+import { compileCalendar } from '@perennial/domain/contracts/calendar/compile';
 import { officeSpec } from './calendar.ts';
 
 const from = Date.UTC(2026, 0, 5, 1);

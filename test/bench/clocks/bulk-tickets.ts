@@ -3,9 +3,9 @@
  * event of the opening are left out, because they would take hours.
  */
 import { contextOf, withClient } from '@perennial/store/core/bulk-client';
-import { positionAt } from '@perennial/store/ticket/position';
-import { rowOf } from '@perennial/store/ticket/row';
-import { eventRowOf } from '@perennial/store/ticket/write-events';
+import { positionAt } from '@perennial/store/desk/ticket/position';
+import { rowOf } from '@perennial/store/desk/ticket/row';
+import { eventRowOf } from '@perennial/store/desk/ticket/write-events';
 import { startOnce } from '@perennial/temporal/start-once';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { taskQueues } from '@perennial/temporal/task-queues';

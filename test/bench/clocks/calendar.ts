@@ -1,8 +1,8 @@
 /** The calendar measured with: office hours in China with the holidays and make-up days of 2025 and 2026. */
-import { chinaYears } from '@perennial/domain/calendar/china/index';
-import { calendarOf } from '@perennial/domain/calendar/holiday-set/resolve';
-import type { CalendarSpec } from '@perennial/domain/calendar/rules';
-import { calendarFile } from '@perennial/domain/calendar/schema';
+import { chinaYears } from '@perennial/domain/contracts/calendar/china/index';
+import { calendarOf } from '@perennial/domain/contracts/calendar/holiday-set/resolve';
+import type { CalendarSpec } from '@perennial/domain/contracts/calendar/rules';
+import { calendarFile } from '@perennial/domain/contracts/calendar/schema';
 import type { WalkedCalendar } from '../baseline/minute-walk.ts';
 
 const day = [['09:00', '18:00']];

@@ -1,7 +1,7 @@
 /** What P1 tickets and replies suffer when 2,000 P3 deadlines fall on one instant. */
 import { setTimeout as wait } from 'node:timers/promises';
-import { maxSpreadMs } from '@perennial/domain/ticket/scheduling/rules';
-import { ticketCommander } from '@perennial/features/ticket/actions/commander';
+import { maxSpreadMs } from '@perennial/domain/desk/ticket/scheduling/rules';
+import { ticketCommander } from '@perennial/features/desk/ticket/actions/commander';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { resultOf } from '@perennial/testkit/bench/statistics';
 import { aCommand } from '@perennial/testkit/flow/command';

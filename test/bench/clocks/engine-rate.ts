@@ -1,7 +1,7 @@
-import { compileCalendar } from '@perennial/domain/calendar/compile';
-import type { CalendarLookup } from '@perennial/domain/calendar/hours';
-import { planClock } from '@perennial/domain/sla/plan';
-import type { PlanRequest } from '@perennial/domain/sla/rules';
+import { compileCalendar } from '@perennial/domain/contracts/calendar/compile';
+import type { CalendarLookup } from '@perennial/domain/contracts/calendar/hours';
+import { planClock } from '@perennial/domain/contracts/sla/plan';
+import type { PlanRequest } from '@perennial/domain/contracts/sla/rules';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 import { officeSpec } from './calendar.ts';

@@ -1,4 +1,4 @@
-import { compileCalendar } from '@perennial/domain/calendar/compile';
+import { compileCalendar } from '@perennial/domain/contracts/calendar/compile';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import { minuteWalk } from '../baseline/minute-walk.ts';
 import type { Part } from '../part.ts';

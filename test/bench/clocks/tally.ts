@@ -1,6 +1,6 @@
 /** Compares what tickets said with what they were planned to say. */
 import { setTimeout as wait } from 'node:timers/promises';
-import type { TicketEvent } from '@perennial/domain/audit/rules';
+import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
 import { timed } from '../ticket/load.ts';
 import { type Planned, scope } from './tickets.ts';
 import type { Desk } from './world.ts';

@@ -1,8 +1,8 @@
 /** Tickets with three clocks each, stored and started as intake does it, without HTTP. */
 
+import type { ClockPolicy } from '@perennial/domain/contracts/sla/policy/rules';
+import type { Level } from '@perennial/domain/desk/ticket/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
-import type { Level } from '@perennial/domain/ticket/rules';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { aPolicy, aTicket, someTerms } from '@perennial/testkit/flow/a-ticket';

@@ -1,6 +1,6 @@
 /** The CPU time of the watchdog's passes, in its own process, MongoDB and Temporal together. */
 import { setTimeout as wait } from 'node:timers/promises';
-import { passEveryMs, watchdogOf } from '@perennial/features/recovery/watchdog/watchdog';
+import { passEveryMs, watchdogOf } from '@perennial/features/customers/recovery/watchdog/watchdog';
 import { createLogger } from '@perennial/service-kit/logger';
 import { resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';

@@ -1,8 +1,8 @@
 /** The inbox, the customer list and a customer's page, with a customer for every 200 tickets, and with a tenth of both. */
 import { demoTenant } from '@perennial/devstack/demo/seed';
-import { registers } from '@perennial/domain/register/schema';
+import { registers } from '@perennial/domain/customers/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { stepYear } from '@perennial/features/contract-year/actions/step';
+import { stepYear } from '@perennial/features/customers/contract-year/actions/step';
 import type { Store } from '@perennial/features/store';
 import { percentile, percentileOf, resultOf } from '@perennial/testkit/bench/statistics';
 import { addContracts, withStack } from '../contract-year/years.ts';

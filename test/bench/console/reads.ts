@@ -1,5 +1,5 @@
 /** Queries of the console as its pages send them, over HTTP. */
-import { lastQuarter } from '@perennial/domain/attainment/period';
+import { lastQuarter } from '@perennial/domain/contracts/attainment/period';
 import { percentileOf, type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 import type { World } from './world.ts';

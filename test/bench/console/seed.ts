@@ -1,7 +1,7 @@
 /** A year of tickets, written as their workflows write them. */
 
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { requiredLevels } from '@perennial/domain/ticket/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import { requiredLevels } from '@perennial/domain/desk/ticket/rules';
 import type { Store } from '@perennial/features/store';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { aPolicy, aTicket, someTerms } from '@perennial/testkit/flow/a-ticket';

@@ -9,7 +9,7 @@ import {
 } from '@perennial/connectors/database/mysql/session';
 import { mariadbMissing, startMariadb, type TestMariadb } from '@perennial/connectors/testing/mariadb';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
-import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { MigrationRecord } from '@perennial/domain/delivery/migration/run/rules';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Say } from '../part.ts';
 import { startMariadbItems } from './mariadb.ts';

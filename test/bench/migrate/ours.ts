@@ -12,9 +12,9 @@ import { postgresSource } from '@perennial/connectors/database/postgres/source';
 import { type VerifyTable, verifyTable } from '@perennial/connectors/database/verify/verify-table';
 import { verifyTouched } from '@perennial/connectors/database/verify/verify-touched';
 import { verifyWhole } from '@perennial/connectors/database/verify/verify-whole';
-import type { TablePlan } from '@perennial/domain/migration/plan/rules';
-import { mapperOf } from '@perennial/domain/migration/row/mapper';
-import { verdictOf } from '@perennial/domain/migration/verdict/rules';
+import type { TablePlan } from '@perennial/domain/delivery/migration/plan/rules';
+import { mapperOf } from '@perennial/domain/delivery/migration/row/mapper';
+import { verdictOf } from '@perennial/domain/delivery/migration/verdict/rules';
 import { columns, type World } from './world.ts';
 
 const planOf = (mode: 'copy' | 'upsert'): TablePlan => ({

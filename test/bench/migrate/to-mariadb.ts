@@ -6,7 +6,10 @@ import { join } from 'node:path';
 import { argv, execPath, resourceUsage, stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { deliveryRun, type Ends } from '@perennial/activities/migration/delivery/testing/delivery-run';
+import {
+  deliveryRun,
+  type Ends,
+} from '@perennial/activities/delivery/migration/delivery/testing/delivery-run';
 import { mariadbMissing } from '@perennial/connectors/testing/mariadb';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { services } from '@perennial/devstack/services';

@@ -5,10 +5,10 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { createDemoKeys } from '@perennial/devstack/demo/keys';
 import { demoTenant, seedRegisters } from '@perennial/devstack/demo/seed';
-import { siteRow } from '@perennial/domain/register/schema';
+import { siteRow } from '@perennial/domain/customers/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { monitorBody, withDefaults } from '@perennial/features/monitor/model';
 import { openStore } from '@perennial/features/open-store';
+import { monitorBody, withDefaults } from '@perennial/features/prevention/monitor/model';
 import type { Store } from '@perennial/features/store';
 import { startStack } from '@perennial/testkit/stack/start';
 

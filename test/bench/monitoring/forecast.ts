@@ -1,5 +1,5 @@
 /** Capacity forecasts on generated series whose future is known. */
-import { measureForecast } from '@perennial/features/capacity/rules/testing/measure';
+import { measureForecast } from '@perennial/features/prevention/capacity/rules/testing/measure';
 import { resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 

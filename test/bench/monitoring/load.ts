@@ -1,7 +1,7 @@
 /** The scheduler under load: lateness, memory, the cost to tickets, and the time from a failure to its ticket. */
 
 import { setTimeout as wait } from 'node:timers/promises';
-import { nextRun } from '@perennial/features/monitor/rules/schedule';
+import { nextRun } from '@perennial/features/prevention/monitor/rules/schedule';
 import { openAt } from '@perennial/store/testing/open-at';
 import { median, percentile, percentileOf, resultOf } from '@perennial/testkit/bench/statistics';
 import { bundleWorkflows } from '@perennial/worker/bundle';

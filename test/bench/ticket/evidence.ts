@@ -1,7 +1,7 @@
 /** How soon a P1 has its findings, and what a 1 GB log costs the site's agent. Needs Linux and MariaDB. */
 
 import { appendFile, readFile, rename, writeFile } from 'node:fs/promises';
-import { siteRow } from '@perennial/domain/register/site';
+import { siteRow } from '@perennial/domain/customers/register/site';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { openCollectingSite, until } from '@perennial/test-e2e/vendor/collecting-site';
 import { resultOf } from '@perennial/testkit/bench/statistics';

@@ -1,7 +1,7 @@
 /** Whether the inbox, a list, a search and a mailed ticket slow down between 1,000 tickets and 100,000. */
 import { setTimeout as wait } from 'node:timers/promises';
 import { rootOf } from '@perennial/devstack/here';
-import { personRow } from '@perennial/domain/register/schema';
+import { personRow } from '@perennial/domain/customers/register/schema';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import { median, resultOf } from '@perennial/testkit/bench/statistics';

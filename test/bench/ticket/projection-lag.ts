@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { EventKind } from '@perennial/domain/notice/rules';
-import { ticketCommander } from '@perennial/features/ticket/actions/commander';
+import type { EventKind } from '@perennial/domain/platform/notice/rules';
+import { ticketCommander } from '@perennial/features/desk/ticket/actions/commander';
 import { percentile, percentileOf, type Result } from '@perennial/testkit/bench/statistics';
 import { aCommand } from '@perennial/testkit/flow/command';
 import type { Part } from '../part.ts';

@@ -1,8 +1,8 @@
 /** Tickets as intake stores and starts them, without HTTP, and the seven commands of a typical one. */
 import { randomUUID } from 'node:crypto';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { ticketCommander } from '@perennial/features/ticket/actions/commander';
+import { ticketCommander } from '@perennial/features/desk/ticket/actions/commander';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { type ATicket, aTicket } from '@perennial/testkit/flow/a-ticket';

@@ -1,8 +1,8 @@
 /** The built-in backup and its restore, against the bare tools with the same compression, parallelism and durability. */
 import { erpPassword, startErpDatabase } from '@perennial/connectors/testing/erp-databases';
 import { createScriptSite } from '@perennial/connectors/testing/script-site';
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import { builtInSteps } from '@perennial/domain/site-data/steps';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
+import { builtInSteps } from '@perennial/domain/delivery/site-data/steps';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part, Say } from '../part.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
 import { localShell } from '@perennial/connectors/upgrade/shell/local';
 import { runTool, type ToolSite } from '@perennial/connectors/upgrade/tools/run';
-import { listingBudget, type TablesRequest } from '@perennial/domain/upgrade/data/schema';
+import { listingBudget, type TablesRequest } from '@perennial/domain/delivery/upgrade/data/schema';
 import { peakMb } from '../usage.ts';
 
 const [url = '', ...byRow] = process.argv.slice(2);

@@ -1,5 +1,5 @@
 /** What histories tell of a run: how much was done, and how long it stood still between two steps. */
-import type { SiteAnswer } from '@perennial/definitions/site-upgrade/activities';
+import type { SiteAnswer } from '@perennial/definitions/delivery/site-upgrade/activities';
 import type { Client } from '@temporalio/client';
 import type { Upgraded } from './ours.ts';
 import { endIn } from './simulated-sites.ts';

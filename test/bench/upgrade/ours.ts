@@ -1,10 +1,10 @@
 /** One upgrade of a simulated fleet, from its signature to its end. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
+import type { UpgradeRecord } from '@perennial/domain/delivery/upgrade/run/rules';
+import { aPlan } from '@perennial/domain/delivery/upgrade/testing/a-plan';
 import { type Actor, type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import type { Store } from '@perennial/features/store';
 import { startUpgrade } from '@perennial/temporal/start-upgrade';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';

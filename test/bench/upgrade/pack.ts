@@ -1,7 +1,7 @@
 /** A pack of 500 requirements from a new reporting process: its PDF and its matrix, with the browser's start. */
-import { dayMs } from '@perennial/domain/calendar/dates';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import { opening } from '@perennial/domain/delivery/upgrade/testing/a-site';
 import { vendorOf } from '@perennial/domain/scope/rules';
-import { opening } from '@perennial/domain/upgrade/testing/a-site';
 import { openStore } from '@perennial/features/open-store';
 import {
   aManualTest,
@@ -10,8 +10,8 @@ import {
   aSpec,
   both,
   upgraded,
-} from '@perennial/features/revalidation/testing/facts';
-import { storedRevalidation } from '@perennial/features/revalidation/testing/stored';
+} from '@perennial/features/quality/revalidation/testing/facts';
+import { storedRevalidation } from '@perennial/features/quality/revalidation/testing/stored';
 import { seedTenant } from '@perennial/features/testing/tenant';
 import { resultOf } from '@perennial/testkit/bench/statistics';
 import { startStack } from '@perennial/testkit/stack/start';

@@ -5,7 +5,7 @@ import type {
   SiteAnswer,
   SiteRecordActivities,
   SiteStepActivities,
-} from '@perennial/definitions/site-upgrade/activities';
+} from '@perennial/definitions/delivery/site-upgrade/activities';
 import { type Windows, windowAt } from './simulated-windows.ts';
 
 /** What a step says of itself: the instant it ended at the site, whenever that is heard of. */

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { startErpDatabase } from '@perennial/connectors/testing/erp-databases';
 import { localShell } from '@perennial/connectors/upgrade/shell/local';
 import { answerSurvey } from '@perennial/connectors/upgrade/survey/answer';
-import { databaseEngines } from '@perennial/domain/site-data/rules';
-import type { SurveyRequest } from '@perennial/domain/site-survey/schema';
+import { databaseEngines } from '@perennial/domain/delivery/site-data/rules';
+import type { SurveyRequest } from '@perennial/domain/delivery/site-survey/schema';
 import { resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 

@@ -3,11 +3,12 @@
  * they ship; the sites are simulated: a step takes STEP ms, and they may be worked on always, or for OPEN ms EVERY so many. To any
  * line it answers the MB it holds once all garbage is collected.
  */
+
+import { siteRecords } from '@perennial/activities/delivery/site-upgrade/record';
+import { upgradeSteps } from '@perennial/activities/delivery/upgrade/create';
+import { upgradeRecords } from '@perennial/activities/delivery/upgrade/record';
 import { origin } from '@perennial/activities/origin';
-import { siteRecords } from '@perennial/activities/site-upgrade/record';
-import { upgradeSteps } from '@perennial/activities/upgrade/create';
-import { upgradeRecords } from '@perennial/activities/upgrade/record';
-import type { UpgradeActivities } from '@perennial/definitions/upgrade/activities';
+import type { UpgradeActivities } from '@perennial/definitions/delivery/upgrade/activities';
 import { openStore } from '@perennial/features/open-store';
 import { anApproval, aPolicy } from '@perennial/testkit/flow/an-approval';
 import { bundleWorkflows } from '@perennial/worker/bundle';

@@ -6,7 +6,7 @@ import { rootOf } from '@perennial/devstack/here';
 export const typedText = (): string =>
   globSync(
     [
-      'packages/domain/src/upgrade/testing/a-plan.ts',
+      'packages/domain/src/delivery/upgrade/testing/a-plan.ts',
       'packages/devstack/src/demo/**/*.*',
       'examples/*/{src,plans}/**/*.{ts,yaml}',
       'test/e2e/console/{records,screen-records,site}.ts',

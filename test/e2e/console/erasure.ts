@@ -1,4 +1,4 @@
-import { customerRow, personRow } from '@perennial/domain/register/schema';
+import { customerRow, personRow } from '@perennial/domain/customers/register/schema';
 import { expect, test } from 'vitest';
 import { fillIn, submit } from './setup.ts';
 import type { Its } from './world.ts';

@@ -1,5 +1,5 @@
 /** The shared form layer: conflicts, drafts and the end of a session. */
-import { customerRow } from '@perennial/domain/register/schema';
+import { customerRow } from '@perennial/domain/customers/register/schema';
 import { expect, test } from 'vitest';
 import { fillIn, submit } from './setup.ts';
 import type { Its } from './world.ts';

@@ -1,8 +1,8 @@
 /** An engineer watches a site and its backups, plans maintenance, and warns of a faulty version, each with one form. */
 
 import { httpSite } from '@perennial/connectors/testing/http-site';
-import { siteRow } from '@perennial/domain/register/schema';
-import { monitorBody, withDefaults } from '@perennial/features/monitor/model';
+import { siteRow } from '@perennial/domain/customers/register/schema';
+import { monitorBody, withDefaults } from '@perennial/features/prevention/monitor/model';
 import { openAt } from '@perennial/store/testing/open-at';
 import { expect, onTestFinished, test } from 'vitest';
 import { inspectScreen } from '../browser/inspect.ts';

@@ -1,6 +1,7 @@
 /** Creates the records that a test needs, so that no test relies on another having run. */
+
+import { checkKinds } from '@perennial/domain/desk/ticket/rules';
 import type { Role } from '@perennial/domain/scope/rules';
-import { checkKinds } from '@perennial/domain/ticket/rules';
 import { expect } from 'vitest';
 import { addSites, type ScriptedSite } from './site.ts';
 import { eventually, type World } from './world.ts';

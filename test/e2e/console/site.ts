@@ -1,9 +1,9 @@
 /** A site whose ERP is a folder with its version in it: enough for an upgrade to be rehearsed there, and taken back. */
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { siteRow } from '@perennial/domain/register/schema';
-import { aRelease } from '@perennial/domain/release/testing/a-release';
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { siteRow } from '@perennial/domain/customers/register/schema';
+import { aRelease } from '@perennial/domain/delivery/release/testing/a-release';
+import { aPlan } from '@perennial/domain/delivery/upgrade/testing/a-plan';
 import type { World } from './world.ts';
 
 const before = '1.0.0';

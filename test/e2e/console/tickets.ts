@@ -1,7 +1,7 @@
 /** The service desk: opening tickets, responding, SLA clocks and keyboard use. */
 
 import { setTimeout as wait } from 'node:timers/promises';
-import { settleMs } from '@perennial/store/ticket/position';
+import { settleMs } from '@perennial/store/desk/ticket/position';
 import { expect, test } from 'vitest';
 import { choose, closeDialog, hasFocus, openDialog, press, typeInto } from '../browser/keyboard.ts';
 import { readManual } from './manual.ts';

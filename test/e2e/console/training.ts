@@ -4,7 +4,7 @@ import { terminal } from '@perennial/cli/testing/terminal';
 import { withPast } from '@perennial/devstack/demo/year/past';
 import { seedSurveys } from '@perennial/devstack/demo/year/surveys';
 import { seedTraining } from '@perennial/devstack/demo/year/training';
-import { startOf } from '@perennial/store/contract/effective';
+import { startOf } from '@perennial/store/contracts/contract/effective';
 import { expect, test } from 'vitest';
 import { unfoldProof } from '../browser/unfold.ts';
 import { eventually, type Its, type World } from './world.ts';

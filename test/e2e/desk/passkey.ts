@@ -1,7 +1,7 @@
 /** From the mailed link to a signature, in a browser: password, authenticator app, passkey, and an approval signed by it. */
 import { createHash } from 'node:crypto';
+import { manifestHash } from '@perennial/domain/platform/signature/hash';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { manifestHash } from '@perennial/domain/signature/hash';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import type { TestStack } from '@perennial/testkit/stack/start';

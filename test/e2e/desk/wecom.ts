@@ -1,7 +1,7 @@
 /** WeCom and paging with the real services, against a local WeCom and Aliyun. */
 import { demoTenant } from '@perennial/devstack/demo/seed';
-import { wakeSignal } from '@perennial/domain/background/rules';
-import { personRow, rotaRow } from '@perennial/domain/register/schema';
+import { personRow, rotaRow } from '@perennial/domain/customers/register/schema';
+import { wakeSignal } from '@perennial/domain/platform/background/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { type FakeAliyun, fakeAliyun } from '@perennial/testkit/channels/fake-aliyun';
 import { type Callback, clickOf, fieldOfReply } from '@perennial/testkit/channels/fake-wecom/callbacks';

@@ -24,7 +24,7 @@ const [support, agent, customer] = [
 const password = 'correct horse battery';
 const until = (read) => vi.waitUntil(read, { timeout: 60_000, interval: 200 });
 const caseMail = (name) =>
-  readFileSync(join(rootOf(), 'packages/features/src/email/api/testing', `${name}.eml`));
+  readFileSync(join(rootOf(), 'packages/features/src/desk/email/api/testing', `${name}.eml`));
 
 const replies = {
   'struck-out': '~~120~~80',

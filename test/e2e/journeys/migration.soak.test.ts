@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { randomBase } from '@perennial/devstack/ports';
-import { phases } from '@perennial/domain/migration/plan/rules';
-import type { MigrationReport } from '@perennial/domain/migration/report/rules';
+import { phases } from '@perennial/domain/delivery/migration/plan/rules';
+import type { MigrationReport } from '@perennial/domain/delivery/migration/report/rules';
 import { expect, test } from 'vitest';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { seedDemo } from '@perennial/devstack/demo/seed';
 import { environment } from '@perennial/devstack/env';
 import type { DemoKeyName } from '@perennial/devstack/ready';
-import { snapshot } from '@perennial/store/audit/testing/snapshot';
+import { snapshot } from '@perennial/store/platform/audit/testing/snapshot';
 import { cliPath } from '@perennial/testkit/programs';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';

@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import type { UpgradeReport } from '@perennial/domain/upgrade/report/report';
-import { upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { UpgradeReport } from '@perennial/domain/delivery/upgrade/report/report';
+import { upgradePhases } from '@perennial/domain/delivery/upgrade/run/phases/rules';
+import type { SiteUpgrade } from '@perennial/domain/delivery/upgrade/site/rules';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 

@@ -1,5 +1,5 @@
 /** The contract turns out to have begun ten months ago, so its accounts and its review are due. */
-import { lastEndedPeriod } from '@perennial/domain/contract/periods';
+import { lastEndedPeriod } from '@perennial/domain/contracts/contract/periods';
 import { dayAt } from '@perennial/domain/time/china';
 import { addDays } from '@perennial/domain/time/dates';
 import { expect, vi } from 'vitest';

@@ -1,8 +1,8 @@
 /** Acknowledges a ticket through the product's write path, and kills itself after one of its steps. */
 import { json } from 'node:stream/consumers';
 import { demoTenant as tenant } from '@perennial/devstack/demo/seed';
+import { ticketCommander } from '@perennial/features/desk/ticket/actions/commander';
 import { openStore } from '@perennial/features/open-store';
-import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { ticketWorkflowId } from '@perennial/temporal/ids';

@@ -2,7 +2,7 @@
 import { runName } from '@perennial/connectors/database/ledger/run-name';
 import { masterKeyOf } from '@perennial/devstack/master-key';
 import { readReady } from '@perennial/devstack/ready';
-import type { MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
+import type { MigrationRecord, RowCounts } from '@perennial/domain/delivery/migration/run/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { migrationWorkflowId } from '@perennial/temporal/ids';
 import { openAside } from '@perennial/testkit/stack/aside';

@@ -6,8 +6,8 @@ import { readMail } from '@perennial/channels/email/read';
 import { bacpacSource } from '@perennial/connectors/database/bacpac/source';
 import { fileSource } from '@perennial/connectors/database/files/source';
 import type { SourcePort } from '@perennial/connectors/database/ports';
-import { traceQuery } from '@perennial/domain/migration/query/trace';
-import { readResultFile } from '@perennial/features/upgrade/results/read';
+import { traceQuery } from '@perennial/domain/delivery/migration/query/trace';
+import { readResultFile } from '@perennial/features/delivery/upgrade/results/read';
 import { openSheets } from '@perennial/tabular/read-sheets';
 import { tableOf } from '@perennial/tabular/read-table';
 

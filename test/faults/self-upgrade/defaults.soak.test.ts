@@ -4,7 +4,7 @@ import { rootOf } from '@perennial/devstack/here';
 import { randomBase } from '@perennial/devstack/ports';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
-import { purge } from '@perennial/features/retention/queries/purge';
+import { purge } from '@perennial/features/platform/retention/queries/purge';
 import { contextOf } from '@perennial/store/core/bulk-client';
 import { openClient } from '@perennial/store/core/client';
 import { rawMail } from '@perennial/testkit/channels/raw-mail';

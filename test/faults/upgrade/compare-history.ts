@@ -1,7 +1,8 @@
 /** What the workflows of an upgrade say of it and of its sites, held against the store. */
+
+import type { UpgradeRecord } from '@perennial/domain/delivery/upgrade/run/rules';
+import { onceOf, type SiteUpgrade } from '@perennial/domain/delivery/upgrade/site/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import { onceOf, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { Store } from '@perennial/features/store';
 import { everyItem } from '@perennial/store/every-item';
 import { siteUpgradeWorkflowId, upgradeWorkflowId } from '@perennial/temporal/ids';

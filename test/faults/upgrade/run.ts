@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { seedDemo } from '@perennial/devstack/demo/seed';
-import type { Step, UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { maxSitesPerWave } from '@perennial/domain/upgrade/waves/rules';
+import type { Step, UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
+import { maxSitesPerWave } from '@perennial/domain/delivery/upgrade/waves/rules';
 import { readyFile } from '@perennial/legacy-erp/demo/stack';
 import { planFor } from '@perennial/scenarios/demo/plan-for';
 import { fileReport, type Report } from '@perennial/scenarios/demo/report';

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { phases } from '@perennial/domain/migration/plan/rules';
-import { migrationCommands } from '@perennial/domain/migration/run/commands/rules';
-import { outcomes } from '@perennial/domain/migration/run/rules';
-import { legalFrom, ticketStates } from '@perennial/domain/ticket/rules';
-import { upgradeCommands } from '@perennial/domain/upgrade/run/commands/rules';
-import { upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
-import { upgradeOutcomes } from '@perennial/domain/upgrade/run/rules';
-import { siteOutcomes, siteStages } from '@perennial/domain/upgrade/site/rules';
+import { phases } from '@perennial/domain/delivery/migration/plan/rules';
+import { migrationCommands } from '@perennial/domain/delivery/migration/run/commands/rules';
+import { outcomes } from '@perennial/domain/delivery/migration/run/rules';
+import { upgradeCommands } from '@perennial/domain/delivery/upgrade/run/commands/rules';
+import { upgradePhases } from '@perennial/domain/delivery/upgrade/run/phases/rules';
+import { upgradeOutcomes } from '@perennial/domain/delivery/upgrade/run/rules';
+import { siteOutcomes, siteStages } from '@perennial/domain/delivery/upgrade/site/rules';
+import { legalFrom, ticketStates } from '@perennial/domain/desk/ticket/rules';
 import { expect, test } from 'vitest';
 
 const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');

@@ -1,8 +1,8 @@
 /** Approvals on the real server with the real store; the server skips the time in between. */
 
-import { platformSubjects } from '@perennial/domain/approval/rules';
+import { customerRow, personRow } from '@perennial/domain/customers/register/schema';
 import { subjectLinks } from '@perennial/domain/generated/features';
-import { customerRow, personRow } from '@perennial/domain/register/schema';
+import { platformSubjects } from '@perennial/domain/platform/approval/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { chooseSettings } from '@perennial/features/testing/settings';
 import { encryptingCodec } from '@perennial/temporal/codec/codec';

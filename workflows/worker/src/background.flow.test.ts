@@ -1,7 +1,7 @@
 /** Background jobs, from the store through the relay and Temporal to the worker. */
 
-import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
-import { customerRow, personRow } from '@perennial/domain/register/schema';
+import { aNotice } from '@perennial/domain/contracts/change-notice/testing/a-notice';
+import { customerRow, personRow } from '@perennial/domain/customers/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type RelayDeps, relayOnce } from '@perennial/intake/relay/relay';
 import { createLogger } from '@perennial/service-kit/logger';

@@ -23,7 +23,7 @@ const bundle = async (): Promise<{ code: string }> => {
   // Resolved here, because the installed package loads this module and does not have these sources.
   const workflowsPath = fileURLToPath(import.meta.resolve('@perennial/definitions/workflows'));
   const interceptorsPath = fileURLToPath(
-    import.meta.resolve('@perennial/definitions/telemetry/interceptors'),
+    import.meta.resolve('@perennial/definitions/platform/telemetry/interceptors'),
   );
   return bundleWorkflowCode({
     failureConverterPath,

@@ -1,13 +1,13 @@
 /** Clocks on the real server with the real store: business hours, holidays, pauses, and steps that reach somebody. */
-import { china2026 } from '@perennial/domain/calendar/china/2026';
-import type { CalendarLookup } from '@perennial/domain/calendar/hours';
-import type { CalendarSpec, Window } from '@perennial/domain/calendar/rules';
-import { registers } from '@perennial/domain/register/schema';
+import { china2026 } from '@perennial/domain/contracts/calendar/china/2026';
+import type { CalendarLookup } from '@perennial/domain/contracts/calendar/hours';
+import type { CalendarSpec, Window } from '@perennial/domain/contracts/calendar/rules';
+import { clocksAsOf } from '@perennial/domain/contracts/sla/as-of';
+import type { EscalationStep, Hours } from '@perennial/domain/contracts/sla/policy/rules';
+import { registers } from '@perennial/domain/customers/register/schema';
+import type { AnyEnvelope } from '@perennial/domain/desk/ticket/commands/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { clocksAsOf } from '@perennial/domain/sla/as-of';
-import type { EscalationStep, Hours } from '@perennial/domain/sla/policy/rules';
-import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '@perennial/features/store';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import type { Temporal } from '@perennial/temporal/connect';

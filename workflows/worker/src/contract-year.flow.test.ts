@@ -1,4 +1,4 @@
-import { customerRow, personRow } from '@perennial/domain/register/schema';
+import { customerRow, personRow } from '@perennial/domain/customers/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { addDays, dateAt } from '@perennial/domain/time/dates';
 import { aContract } from '@perennial/features/testing/tenant';

@@ -1,7 +1,8 @@
 /** The worker for bulk copies. It has a process of its own, which loads none of the other activities. */
-import { copyActivities, migrationSteps } from '@perennial/activities/migration/create';
-import { unlessHeld } from '@perennial/activities/recovery/restore-hold';
-import { unlessStale } from '@perennial/activities/recovery/stale-runs';
+
+import { unlessHeld } from '@perennial/activities/customers/recovery/restore-hold';
+import { unlessStale } from '@perennial/activities/customers/recovery/stale-runs';
+import { copyActivities, migrationSteps } from '@perennial/activities/delivery/migration/create';
 import { Worker } from '@temporalio/worker';
 import { openCopySlots } from './copy-slots.ts';
 import { baseOf, stepDepsOf, type WorkerDeps } from './options.ts';

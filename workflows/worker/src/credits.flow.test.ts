@@ -1,8 +1,8 @@
 /** Breaches of real workflows, whose time the server skips, show up as service credits with their evidence. */
-import { aContract } from '@perennial/domain/contract/testing/files';
+import { aContract } from '@perennial/domain/contracts/contract/testing/files';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
-import type { CreditRecord } from '@perennial/store/credit/port';
+import type { CreditRecord } from '@perennial/store/contracts/credit/port';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import type { Temporal } from '@perennial/temporal/connect';
 import { ticketWorkflowId } from '@perennial/temporal/ids';

@@ -1,15 +1,15 @@
 /** The drill workflow, with real workers, PostgreSQL and pgBackRest. */
 import { readdirSync } from 'node:fs';
-import { outcomeSignal } from '@perennial/definitions/approval/contract';
-import { aContract } from '@perennial/domain/contract/testing/files';
-import { eachService } from '@perennial/domain/entitlement/each-service';
+import { outcomeSignal } from '@perennial/definitions/platform/approval/contract';
+import { aContract } from '@perennial/domain/contracts/contract/testing/files';
+import { eachService } from '@perennial/domain/contracts/entitlement/each-service';
+import { registers } from '@perennial/domain/customers/register/schema';
 import { closed } from '@perennial/domain/input/closed';
-import { registers } from '@perennial/domain/register/schema';
-import { canonicalText } from '@perennial/domain/signature/canonicalize';
-import { policyShape } from '@perennial/features/backup-policy/model';
-import { proposeCheckSet, wantedChecks } from '@perennial/features/check-set/actions/propose';
-import { recordManualDrill, requestDrill } from '@perennial/features/drill/actions/request';
-import { systemScope } from '@perennial/features/protection/actions/ticket';
+import { canonicalText } from '@perennial/domain/platform/signature/canonicalize';
+import { policyShape } from '@perennial/features/prevention/backup-policy/model';
+import { proposeCheckSet, wantedChecks } from '@perennial/features/prevention/check-set/actions/propose';
+import { recordManualDrill, requestDrill } from '@perennial/features/prevention/drill/actions/request';
+import { systemScope } from '@perennial/features/prevention/protection/actions/ticket';
 import { canRunBackupSite, startBackupSite } from '@perennial/scenarios/backup-site';
 import { jobWorkflowId } from '@perennial/temporal/ids';
 import { startJob } from '@perennial/temporal/start-job';

@@ -1,7 +1,7 @@
 import { setupFault } from '@perennial/connectors/database/source-error';
 import type { ConnectorHost } from '@perennial/connectors/ports';
-import { parseSiteFolders } from '@perennial/domain/net/allow';
-import { encodeLogin } from '@perennial/domain/site-data/database-url';
+import { encodeLogin } from '@perennial/domain/delivery/site-data/database-url';
+import { parseSiteFolders } from '@perennial/domain/platform/net/allow';
 import { msg } from '@perennial/messages/message';
 import {
   commonSettings,
@@ -17,7 +17,7 @@ import {
   temporalSettings,
   webhookSetting,
 } from '@perennial/service-kit/env';
-import type { SecretRepository } from '@perennial/store/secret/named';
+import type { SecretRepository } from '@perennial/store/platform/secret/named';
 import { z } from 'zod';
 import { parseDatabaseHosts } from './connections/database-hosts.ts';
 import { parseSourceFolders } from './connections/source-folders.ts';

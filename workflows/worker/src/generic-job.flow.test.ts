@@ -1,5 +1,5 @@
-import { backgroundActivities } from '@perennial/activities/background/create';
-import { jobDone } from '@perennial/domain/background/rules';
+import { backgroundActivities } from '@perennial/activities/platform/background/create';
+import { jobDone } from '@perennial/domain/platform/background/rules';
 import { openStore } from '@perennial/features/open-store';
 import { createLogger } from '@perennial/service-kit/logger';
 import { jobWorkflowId } from '@perennial/temporal/ids';

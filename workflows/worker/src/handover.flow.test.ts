@@ -1,7 +1,7 @@
 /** Commands whose caller stores the result, with a failure after each step. */
 import { randomUUID } from 'node:crypto';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { ticketCommander } from '@perennial/features/ticket/actions/commander';
+import { ticketCommander } from '@perennial/features/desk/ticket/actions/commander';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';

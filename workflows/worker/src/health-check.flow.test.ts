@@ -1,7 +1,7 @@
-import { customerRow, siteRow } from '@perennial/domain/register/schema';
+import { customerRow, siteRow } from '@perennial/domain/customers/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { defaultPlan } from '@perennial/features/health-check/rules/checklist';
-import { nextDue } from '@perennial/features/health-check/rules/due';
+import { defaultPlan } from '@perennial/features/prevention/health-check/rules/checklist';
+import { nextDue } from '@perennial/features/prevention/health-check/rules/due';
 import { aContract } from '@perennial/features/testing/tenant';
 import { syncHealthCheckSchedules } from '@perennial/temporal/health-check-schedules';
 import { startJob } from '@perennial/temporal/start-job';

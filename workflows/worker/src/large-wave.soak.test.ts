@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { rootOf } from '@perennial/devstack/here';
 import { randomBase } from '@perennial/devstack/ports';
 import { ensureProgram } from '@perennial/devstack/programs';
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { aPlan } from '@perennial/domain/delivery/upgrade/testing/a-plan';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { ensureSearchAttributes } from '@perennial/temporal/search-attributes';
 import { expect, onTestFinished, test, vi } from 'vitest';

@@ -1,9 +1,9 @@
 /** A migration loses its workflow while a step starts, and that step still runs. Plain SQL checks what is left. */
 import { randomUUID } from 'node:crypto';
-import { postgresDatabase } from '@perennial/activities/migration/testing/least-privileged';
+import { postgresDatabase } from '@perennial/activities/delivery/migration/testing/least-privileged';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
-import { resumeMigration } from '@perennial/definitions/migration/resume-state';
-import { runCommander } from '@perennial/features/recovery/run-commander';
+import { resumeMigration } from '@perennial/definitions/delivery/migration/resume-state';
+import { runCommander } from '@perennial/features/customers/recovery/run-commander';
 import { startMigration } from '@perennial/temporal/start-migration';
 import { sized } from '@perennial/testkit/env';
 import { workflowFaults } from '@perennial/testkit/flow/workflow-faults';

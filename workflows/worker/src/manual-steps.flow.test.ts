@@ -1,12 +1,12 @@
 /** Manual steps from the API to the store: real routes, workflow and activities, at a site that has only a URL. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { siteSteps } from '@perennial/activities/site-upgrade/create';
-import { siteRecords } from '@perennial/activities/site-upgrade/record';
-import { siteUpgradeWorkflow } from '@perennial/definitions/site-upgrade/contract';
-import { registers } from '@perennial/domain/register/schema';
+import { siteSteps } from '@perennial/activities/delivery/site-upgrade/create';
+import { siteRecords } from '@perennial/activities/delivery/site-upgrade/record';
+import { siteUpgradeWorkflow } from '@perennial/definitions/delivery/site-upgrade/contract';
+import { registers } from '@perennial/domain/customers/register/schema';
+import { aManualPlan } from '@perennial/domain/delivery/upgrade/testing/a-manual-plan';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { aManualPlan } from '@perennial/domain/upgrade/testing/a-manual-plan';
 import { openSigners } from '@perennial/features/testing/signers';
 import { asDomainError } from '@perennial/temporal/failures';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';

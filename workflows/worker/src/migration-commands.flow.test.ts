@@ -1,6 +1,6 @@
 /** What people do to a migration, on the real server: pause, retry, accept, edit, abort, cancel, roll back. */
 
-import { permanentFailure } from '@perennial/activities/flow/failure';
+import { permanentFailure } from '@perennial/activities/platform/flow/failure';
 import { msg } from '@perennial/messages/message';
 import { temporalAddress } from '@perennial/testkit/stack/fresh';
 import { Context } from '@temporalio/activity';

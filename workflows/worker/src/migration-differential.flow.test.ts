@@ -5,8 +5,8 @@ import {
   mariadbDatabase,
   postgresDatabase,
   type TestDatabase,
-} from '@perennial/activities/migration/testing/least-privileged';
-import { startMysqlSource } from '@perennial/activities/migration/testing/mysql-servers';
+} from '@perennial/activities/delivery/migration/testing/least-privileged';
+import { startMysqlSource } from '@perennial/activities/delivery/migration/testing/mysql-servers';
 import { MysqlWorld } from '@perennial/connectors/database/testing/mysql-world';
 import { mariadbMissing, mariadbTitle } from '@perennial/connectors/testing/mariadb';
 import { mysqlMissing, mysqlTitle } from '@perennial/connectors/testing/mysql';

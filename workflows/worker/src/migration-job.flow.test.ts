@@ -1,6 +1,7 @@
 /** Worker jobs on a real Temporal server. Requests and results pass only through the store. */
+
+import type { JobQuestion } from '@perennial/domain/delivery/migration/job/rules';
 import { DomainError } from '@perennial/domain/errors';
-import type { JobQuestion } from '@perennial/domain/migration/job/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { coded } from '@perennial/messages/message';
 import { migrationJobWorkflowId } from '@perennial/temporal/ids';

@@ -1,4 +1,4 @@
-import { postgresDatabase } from '@perennial/activities/migration/testing/least-privileged';
+import { postgresDatabase } from '@perennial/activities/delivery/migration/testing/least-privileged';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { expect, onTestFinished, test } from 'vitest';
 import { startFlowWorld } from './testing/flow-world.ts';

@@ -1,11 +1,15 @@
 /** Small databases, each with one trap, migrated by their drafted plans. Plain SQL reads the results. */
 
-import { caseFile, planOf, planText } from '@perennial/activities/migration/mapping/testing/mapped-run';
+import {
+  caseFile,
+  planOf,
+  planText,
+} from '@perennial/activities/delivery/migration/mapping/testing/mapped-run';
 import {
   mariadbDatabase,
   postgresDatabase,
   type TestDatabase,
-} from '@perennial/activities/migration/testing/least-privileged';
+} from '@perennial/activities/delivery/migration/testing/least-privileged';
 import { MysqlWorld } from '@perennial/connectors/database/testing/mysql-world';
 import { mariadbMissing, mariadbTitle } from '@perennial/connectors/testing/mariadb';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';

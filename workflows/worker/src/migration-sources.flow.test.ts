@@ -9,7 +9,7 @@ import {
   type TestMariadb,
 } from '@perennial/connectors/testing/mariadb';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
+import type { Plan } from '@perennial/domain/delivery/migration/plan/rules';
 import { sheetOf, xlsxOf } from '@perennial/tabular/testing/workbook';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { type FlowWorld, startFlowWorld } from './testing/flow-world.ts';

@@ -1,8 +1,8 @@
 /** What all workers share. */
 
-import type { PagingOptions } from '@perennial/activities/background/create';
-import { withCode } from '@perennial/activities/flow/failure';
-import type { StepDeps } from '@perennial/activities/migration/deps';
+import type { StepDeps } from '@perennial/activities/delivery/migration/deps';
+import type { PagingOptions } from '@perennial/activities/platform/background/create';
+import { withCode } from '@perennial/activities/platform/flow/failure';
 import { type ConnectorHost, isSecretName } from '@perennial/connectors/ports';
 import type { Store } from '@perennial/features/store';
 import { cachedById } from '@perennial/store/core/lru-cache';

@@ -1,13 +1,13 @@
 /** Periodic tasks and their Schedules. They share a file because a Schedule's id is unique in the namespace. */
 import { randomBytes } from 'node:crypto';
-import { withHeartbeat } from '@perennial/activities/migration/heartbeat';
-import { type PeriodicHandlers, periodicActivities } from '@perennial/activities/periodic/create';
-import { periodicTasks, periodicWorkflow } from '@perennial/domain/periodic/rules';
-import { personRow } from '@perennial/domain/register/schema';
+import { withHeartbeat } from '@perennial/activities/delivery/migration/heartbeat';
+import { type PeriodicHandlers, periodicActivities } from '@perennial/activities/platform/periodic/create';
+import { personRow } from '@perennial/domain/customers/register/schema';
+import { periodicTasks, periodicWorkflow } from '@perennial/domain/platform/periodic/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import { createLogger } from '@perennial/service-kit/logger';
-import { leaseMs } from '@perennial/store/periodic/repository';
+import { leaseMs } from '@perennial/store/platform/periodic/repository';
 import { describeSchedule, ensureSchedules, schedules } from '@perennial/temporal/schedules';
 import { freshDatabase, freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
 import type { Client, IntervalSpec } from '@temporalio/client';

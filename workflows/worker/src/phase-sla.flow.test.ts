@@ -2,27 +2,27 @@
  * What migrations and upgrades were planned to take, on the real server with the real store: whoever is late is told of at the
  * instant it was due by the calendar, and it stands in the audit trail. The server skips the time.
  */
-import { recordActivities } from '@perennial/activities/migration/record';
-import { siteRecords } from '@perennial/activities/site-upgrade/record';
-import { planClocks } from '@perennial/activities/ticket/plan';
-import { upgradeRecords } from '@perennial/activities/upgrade/record';
+import { recordActivities } from '@perennial/activities/delivery/migration/record';
+import { siteRecords } from '@perennial/activities/delivery/site-upgrade/record';
+import { upgradeRecords } from '@perennial/activities/delivery/upgrade/record';
+import { planClocks } from '@perennial/activities/desk/ticket/plan';
 import type {
   MigrationReportActivities,
   MigrationStepActivities,
-} from '@perennial/definitions/migration/activities';
-import type { SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
-import { siteUpgradeWorkflow } from '@perennial/definitions/site-upgrade/contract';
-import type { SiteUpgradeInput } from '@perennial/definitions/site-upgrade/state';
-import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
-import { phaseRequest, plannedBy } from '@perennial/domain/flow/phase-clock/rules';
-import type { KnownHours } from '@perennial/domain/flow/phase-plan/of-plan';
-import type { PhaseClock } from '@perennial/domain/flow/rules';
-import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
-import { registers } from '@perennial/domain/register/schema';
+} from '@perennial/definitions/delivery/migration/activities';
+import type { SiteStepActivities } from '@perennial/definitions/delivery/site-upgrade/activities';
+import { siteUpgradeWorkflow } from '@perennial/definitions/delivery/site-upgrade/contract';
+import type { SiteUpgradeInput } from '@perennial/definitions/delivery/site-upgrade/state';
+import type { UpgradeStepActivities } from '@perennial/definitions/delivery/upgrade/activities';
+import { planClock } from '@perennial/domain/contracts/sla/plan';
+import { calendars, cnOffice, office } from '@perennial/domain/contracts/sla/testing/clocks';
+import { registers } from '@perennial/domain/customers/register/schema';
+import { runTermsOf } from '@perennial/domain/delivery/migration/run/terms/of-plan';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
+import { phaseRequest, plannedBy } from '@perennial/domain/platform/flow/phase-clock/rules';
+import type { KnownHours } from '@perennial/domain/platform/flow/phase-plan/of-plan';
+import type { PhaseClock } from '@perennial/domain/platform/flow/rules';
 import { type Actor, type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { planClock } from '@perennial/domain/sla/plan';
-import { calendars, cnOffice, office } from '@perennial/domain/sla/testing/clocks';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { commandMigration } from '@perennial/temporal/command-migration';

@@ -2,11 +2,11 @@
 
 import { setOutboundProxy } from '@perennial/channels/outbound-proxy';
 import type { ConnectorHost } from '@perennial/connectors/ports';
-import { openAnchors } from '@perennial/features/audit/actions/open-anchors';
-import { runSealer } from '@perennial/features/audit/actions/sealer';
 import type { BackgroundWork, LoopDeps } from '@perennial/features/background';
+import { ticketCommander } from '@perennial/features/desk/ticket/actions/commander';
 import { openStore } from '@perennial/features/open-store';
-import { ticketCommander } from '@perennial/features/ticket/actions/commander';
+import { openAnchors } from '@perennial/features/platform/audit/actions/open-anchors';
+import { runSealer } from '@perennial/features/platform/audit/actions/sealer';
 import { createApp } from '@perennial/service-kit/app';
 import { createLogger, type Logger } from '@perennial/service-kit/logger';
 import { createGauge } from '@perennial/service-kit/metrics';
@@ -14,7 +14,7 @@ import { setPollPause } from '@perennial/service-kit/poll';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
-import { serviceKeyRing } from '@perennial/store/master-key/file';
+import { serviceKeyRing } from '@perennial/store/platform/master-key/file';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { connectTemporal, temporalOptions } from '@perennial/temporal/connect';
 import { highestStarted } from '@perennial/temporal/highest-started';

@@ -1,8 +1,8 @@
 /** A quarterly report from the end of its quarter to the customer's mail, on the real server with the real store. */
 
-import { lastQuarter, periodRange } from '@perennial/domain/attainment/period';
-import { aContract } from '@perennial/domain/contract/testing/files';
-import { reviewNumber } from '@perennial/domain/quarterly-report/review';
+import { lastQuarter, periodRange } from '@perennial/domain/contracts/attainment/period';
+import { aContract } from '@perennial/domain/contracts/contract/testing/files';
+import { reviewNumber } from '@perennial/domain/contracts/quarterly-report/review';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { chooseSettings } from '@perennial/features/testing/settings';
 import type { Signing } from '@perennial/testkit/flow/sign';

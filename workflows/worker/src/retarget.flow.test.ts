@@ -1,11 +1,11 @@
 /** A calendar changes while tickets are open: the recalculation workflow gives the real ticket workflows their new terms. */
-import { calendarFile } from '@perennial/domain/calendar/schema';
-import { checkContract } from '@perennial/domain/contract/check';
-import { pinCalendars } from '@perennial/domain/contract/pin';
-import type { Contract } from '@perennial/domain/contract/rules';
-import { termsFor } from '@perennial/domain/contract/terms';
+import { calendarFile } from '@perennial/domain/contracts/calendar/schema';
+import { checkContract } from '@perennial/domain/contracts/contract/check';
+import { pinCalendars } from '@perennial/domain/contracts/contract/pin';
+import type { Contract } from '@perennial/domain/contracts/contract/rules';
+import { termsFor } from '@perennial/domain/contracts/contract/terms';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { amendCalendar } from '@perennial/features/calendar/actions/amend-calendar';
+import { amendCalendar } from '@perennial/features/contracts/calendar/actions/amend-calendar';
 import type { Store } from '@perennial/features/store';
 import { runRelay } from '@perennial/intake/relay/relay';
 import { createLogger } from '@perennial/service-kit/logger';

@@ -1,8 +1,8 @@
 /** A ticket whose fix is approved by signatures, on the real server with the real store. */
 
-import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
-import type { CommandName } from '@perennial/domain/ticket/rules';
-import { restartApproval } from '@perennial/features/recovery/restart';
+import type { CommandBodies } from '@perennial/domain/desk/ticket/commands/rules';
+import type { CommandName } from '@perennial/domain/desk/ticket/rules';
+import { restartApproval } from '@perennial/features/customers/recovery/restart';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';

@@ -1,4 +1,4 @@
-import { displayOfStaff } from '@perennial/domain/flow/display/of-vendor';
+import { displayOfStaff } from '@perennial/domain/platform/flow/display/of-vendor';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';

@@ -1,11 +1,11 @@
 /** The ticket on the real server with the real store; the server skips the time in between. */
 
-import type { TicketEvent } from '@perennial/domain/audit/rules';
+import type { AnyEnvelope } from '@perennial/domain/desk/ticket/commands/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { ticketCommander } from '@perennial/features/desk/ticket/actions/commander';
 import type { Store } from '@perennial/features/store';
-import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { reflushTicket } from '@perennial/temporal/command-ticket';
 import type { Temporal } from '@perennial/temporal/connect';
 import { ticketWorkflowId } from '@perennial/temporal/ids';

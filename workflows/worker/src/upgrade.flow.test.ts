@@ -1,6 +1,6 @@
 /** Upgrades on the real server, their sites in memory: to the end, and back. */
-import { recordQuery } from '@perennial/definitions/site-upgrade/contract';
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { recordQuery } from '@perennial/definitions/delivery/site-upgrade/contract';
+import { aPlan } from '@perennial/domain/delivery/upgrade/testing/a-plan';
 import { temporalAddress } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { historiesOf } from './testing/migration/histories.ts';

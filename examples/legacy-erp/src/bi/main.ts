@@ -4,8 +4,8 @@
  */
 import { runProbe } from '@perennial/connectors/probe/run';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
-import { dayOf } from '@perennial/domain/calendar/dates';
-import type { QueryBatch } from '@perennial/domain/probe/batch';
+import { dayOf } from '@perennial/domain/contracts/calendar/dates';
+import type { QueryBatch } from '@perennial/domain/prevention/probe/batch';
 import { dateAt } from '@perennial/domain/time/dates';
 import { fillOperations } from './fill.ts';
 import { operationsOf } from './operations.ts';

@@ -1,6 +1,6 @@
 import { openSession } from '@perennial/connectors/database/postgres/session';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
-import { erpMetricIds } from '@perennial/features/bi/rules';
+import { erpMetricIds } from '@perennial/features/prevention/bi/rules';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fillOperations } from './fill.ts';
 import { operationsOf } from './operations.ts';

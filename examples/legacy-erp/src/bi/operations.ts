@@ -1,5 +1,5 @@
 /** Simulates a plant day by day: purchases, production, sales, counts and quality events. The same input gives the same rows. */
-import { dateOf, dayMs, weekdayOf } from '@perennial/domain/calendar/dates';
+import { dateOf, dayMs, weekdayOf } from '@perennial/domain/contracts/calendar/dates';
 import { type Random, randomOf } from '../data/random.ts';
 import { withWrongDigit } from '../text/gs1.ts';
 import {

@@ -1,5 +1,5 @@
 /** A value as the legacy system keeps it, before it is written for one engine. */
-import { dayMs } from '@perennial/domain/calendar/dates';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
 
 /** Of a binary column. */
 export type Binary = { bytes: Uint8Array };

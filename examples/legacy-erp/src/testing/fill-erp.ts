@@ -2,7 +2,7 @@ import { copyIn } from '@perennial/connectors/database/load/copy-in';
 import { encodeLine } from '@perennial/connectors/database/postgres/copy-text/encode';
 import { ident, identList } from '@perennial/connectors/database/postgres/identifier';
 import { openSession } from '@perennial/connectors/database/postgres/session';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
+import type { Plan } from '@perennial/domain/delivery/migration/plan/rules';
 import { parse } from 'yaml';
 import { companyOf } from '../data/company.ts';
 import type { Flavour } from '../faults/fault.ts';

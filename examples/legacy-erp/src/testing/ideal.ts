@@ -1,5 +1,5 @@
 /** What a migration without a fault of its own would write: the plan's simple expressions applied, the answer key obeyed. */
-import type { ColumnPlan, Expression, TablePlan } from '@perennial/domain/migration/plan/rules';
+import type { ColumnPlan, Expression, TablePlan } from '@perennial/domain/delivery/migration/plan/rules';
 import type { Cell, Row } from '../data/cell.ts';
 import type { Company } from '../data/company.ts';
 import type { PlantedFault } from '../faults/fault.ts';

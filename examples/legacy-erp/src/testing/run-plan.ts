@@ -7,10 +7,10 @@ import { openSession, textRows } from '@perennial/connectors/database/postgres/s
 import { postgresSource } from '@perennial/connectors/database/postgres/source';
 import { listQuarantine, type QuarantinedRow } from '@perennial/connectors/database/quarantine/list';
 import { verifyTable } from '@perennial/connectors/database/verify/verify-table';
-import { lookupKey, lookupsOf } from '@perennial/domain/migration/expression/lookup';
-import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
-import { mapperOf } from '@perennial/domain/migration/row/mapper';
-import type { SchemaInfo, TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import { lookupKey, lookupsOf } from '@perennial/domain/delivery/migration/expression/lookup';
+import type { Plan, TablePlan } from '@perennial/domain/delivery/migration/plan/rules';
+import { mapperOf } from '@perennial/domain/delivery/migration/row/mapper';
+import type { SchemaInfo, TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 
 export type RuleTotal = { rule: string; fixed: number; warned: number; rejected: number };
 export type RunResult = {

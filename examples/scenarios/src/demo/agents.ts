@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Supervised, supervise } from '@perennial/devstack/process/supervised';
-import { type AgentConfig, agentConfig } from '@perennial/domain/upgrade/agent/schema';
+import { type AgentConfig, agentConfig } from '@perennial/domain/delivery/upgrade/agent/schema';
 import type { Session } from '@perennial/legacy-erp/demo/http';
 import { z } from 'zod';
 import { environment } from '../env.ts';

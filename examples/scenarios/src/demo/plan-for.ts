@@ -1,4 +1,4 @@
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
 import { parse, stringify } from 'yaml';
 import { planText } from '../plan.ts';
 

@@ -5,7 +5,7 @@
 import { on } from 'node:events';
 import { symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { agentConfig } from '@perennial/domain/upgrade/agent/schema';
+import { agentConfig } from '@perennial/domain/delivery/upgrade/agent/schema';
 import { superviseAgent } from '../demo/agents.ts';
 import { startServer } from '../tryton/database.ts';
 import { initialise, oldVersion, releases } from '../tryton/install.ts';

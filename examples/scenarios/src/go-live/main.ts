@@ -7,7 +7,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { readReady } from '@perennial/devstack/ready';
-import { agentConfig } from '@perennial/domain/upgrade/agent/schema';
+import { agentConfig } from '@perennial/domain/delivery/upgrade/agent/schema';
 import { say } from '@perennial/legacy-erp/demo/program';
 import { z } from 'zod';
 import { installPostgres } from '../tryton/database.ts';

@@ -1,7 +1,7 @@
 /** An outage, a stalled interface and a filling disk. Each scene throws unless Perennial did what it should. */
 import assert from 'node:assert/strict';
 import { setTimeout as wait } from 'node:timers/promises';
-import { dayMs } from '@perennial/domain/calendar/dates';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
 import { say } from '@perennial/legacy-erp/demo/program';
 import { z } from 'zod';
 import { withClient } from '../erp/database.ts';

@@ -4,8 +4,8 @@ import { SiteUnavailable } from '@perennial/connectors/upgrade/errors';
 import { checkHealth } from '@perennial/connectors/upgrade/health/check';
 import { measure } from '@perennial/connectors/upgrade/health/measure';
 import type { Order, OrderOutcome } from '@perennial/connectors/upgrade/ports';
-import { evaluateInvariant, type Measurement } from '@perennial/domain/upgrade/health/rules';
-import type { Step } from '@perennial/domain/upgrade/plan/rules';
+import { evaluateInvariant, type Measurement } from '@perennial/domain/delivery/upgrade/health/rules';
+import type { Step } from '@perennial/domain/delivery/upgrade/plan/rules';
 import type { DemoSite } from './world.ts';
 
 export type Walk = {

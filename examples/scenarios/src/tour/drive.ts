@@ -1,6 +1,6 @@
 /** Does the staff's part in a run. Each step follows from the run's state, so it resumes after a restart. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Tour } from '@perennial/domain/demo/rules';
+import type { Tour } from '@perennial/domain/platform/demo/rules';
 import { demoPlan } from '@perennial/legacy-erp/demo/plan';
 import { z } from 'zod';
 import type { DemoApi } from './api.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { siteRow } from '@perennial/domain/register/site';
-import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
-import { readProduct } from '@perennial/features/product/rules/read';
-import { resolvingReader } from '@perennial/features/product/rules/resolve-plan';
+import { siteRow } from '@perennial/domain/customers/register/site';
+import { scriptsIn } from '@perennial/domain/delivery/upgrade/plan/scripts';
+import { readProduct } from '@perennial/features/prevention/product/rules/read';
+import { resolvingReader } from '@perennial/features/prevention/product/rules/resolve-plan';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { exampleFile } from './run.ts';

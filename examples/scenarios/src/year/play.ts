@@ -4,14 +4,17 @@ import type { Scene } from '@perennial/devstack/demo/year/annual-review';
 import { firstYearOf, markAsDemo } from '@perennial/devstack/demo/year/mark';
 import type { Past } from '@perennial/devstack/demo/year/past';
 import type { Ready } from '@perennial/devstack/ready';
-import { dayMs } from '@perennial/domain/calendar/dates';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
 import { dateAt } from '@perennial/domain/time/dates';
-import { type YearDelivery, yearDelivery } from '@perennial/features/contract-year/queries/delivered';
-import type { Obligation } from '@perennial/features/contract-year/rules';
+import {
+  type YearDelivery,
+  yearDelivery,
+} from '@perennial/features/customers/contract-year/queries/delivered';
+import type { Obligation } from '@perennial/features/customers/contract-year/rules';
 import { say } from '@perennial/legacy-erp/demo/program';
-import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
+import { promisedText, usedText, yearMessages } from '@perennial/messages/customers/contract-year';
 import { label } from '@perennial/messages/labels';
-import { startOf } from '@perennial/store/contract/effective';
+import { startOf } from '@perennial/store/contracts/contract/effective';
 import { playYears } from '@perennial/worker/testing/play-year';
 
 const t = yearMessages('en');

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { rootOf } from '@perennial/devstack/here';
 import type { Ready } from '@perennial/devstack/ready';
-import type { AnnualReview } from '@perennial/features/annual-review/rules';
+import type { AnnualReview } from '@perennial/features/customers/annual-review/rules';
 import { say } from '@perennial/legacy-erp/demo/program';
 
 export const showReview = async (

@@ -1,6 +1,6 @@
 /** SMS and voice calls. They carry an approved template and the number of what they are about, never free text. */
 
-import type { OpenChannel } from '@perennial/domain/channel/schema';
+import type { OpenChannel } from '@perennial/domain/desk/channel/schema';
 import { msg, type Text } from '@perennial/messages/message';
 import { parsePhoneNumberFromString } from 'libphonenumber-js';
 import { type Channel, DeliveryFailed, type Message } from '../port.ts';

@@ -1,6 +1,6 @@
 /** Aliyun's request signature V3 (ACS3-HMAC-SHA256), for RPC calls: a POST with its parameters in the query and no body. */
 import { createHmac } from 'node:crypto';
-import { textHash } from '@perennial/domain/hash/text';
+import { textHash } from '@perennial/domain/platform/hash/text';
 
 export type AccessKey = { accessKeyId: string; accessKeySecret: string };
 export type RpcCall = {

@@ -1,5 +1,5 @@
 /** Recognises mail that a program sent (RFC 3834, and the habits of programs that ignore it). */
-import type { InboundDraft } from '@perennial/domain/inbound/rules';
+import type { InboundDraft } from '@perennial/domain/desk/inbound/rules';
 import { first, type Headers } from './headers.ts';
 import { leavesOf, type Part, typeParameter } from './mime.ts';
 

@@ -1,6 +1,6 @@
 /** The text of a mail and its files. */
 
-import { inboundLimits } from '@perennial/domain/inbound/rules';
+import { inboundLimits } from '@perennial/domain/desk/inbound/rules';
 import { oneLine, shorten, withoutControls } from '@perennial/domain/text/rules';
 import { isReaction } from './automatic.ts';
 import { decodeHeader, first, idsIn, topHeaders } from './headers.ts';

@@ -1,5 +1,5 @@
 /** Finds the customer's mail inside a colleague's forward. */
-import { isReplySubject } from '@perennial/domain/inbound/subject';
+import { isReplySubject } from '@perennial/domain/desk/inbound/subject';
 import { oneLine } from '@perennial/domain/text/rules';
 import { fieldIn, isSeparator, simplified, startsHeaderBlock } from './quotes.ts';
 import { type Mail, readMail } from './read.ts';

@@ -1,9 +1,9 @@
 /** One read-only connection to a folder of an IMAP mailbox. Nothing in the mailbox is changed, not even a flag. */
 import { lookup } from 'node:dns';
-import type { OpenChannel, SettingsOf } from '@perennial/domain/channel/schema';
-import { isPublicAddress } from '@perennial/domain/net/address';
-import { destinationOf, hostOf } from '@perennial/domain/net/destination';
-import { guardedLookup, type Resolve } from '@perennial/domain/net/guarded-lookup';
+import type { OpenChannel, SettingsOf } from '@perennial/domain/desk/channel/schema';
+import { isPublicAddress } from '@perennial/domain/platform/net/address';
+import { destinationOf, hostOf } from '@perennial/domain/platform/net/destination';
+import { guardedLookup, type Resolve } from '@perennial/domain/platform/net/guarded-lookup';
 import { msg } from '@perennial/messages/message';
 import type { ImapFlow, ImapFlowOptions } from 'imapflow';
 import { guardedFetch } from '../guarded-fetch.ts';

@@ -1,4 +1,4 @@
-import type { SettingsOf } from '@perennial/domain/channel/schema';
+import type { SettingsOf } from '@perennial/domain/desk/channel/schema';
 import { type Message, msg } from '@perennial/messages/message';
 
 /** A failure in words for the administrator. */

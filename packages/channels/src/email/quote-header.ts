@@ -1,5 +1,5 @@
 /** Finds the lines above a quote that hold nothing but a date, names and a known subject. */
-import { bareSubject } from '@perennial/domain/inbound/subject';
+import { bareSubject } from '@perennial/domain/desk/inbound/subject';
 import { attributionLength, fieldIn, isSeparator } from './quotes.ts';
 
 /** What a ticket's mails are called, and who writes them. */

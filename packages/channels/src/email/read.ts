@@ -1,7 +1,7 @@
 /** Reads a raw mail. Pure: it neither stores nor looks up anything. */
 
 import { createHash } from 'node:crypto';
-import type { InboundDraft } from '@perennial/domain/inbound/rules';
+import type { InboundDraft } from '@perennial/domain/desk/inbound/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { automaticKind, buttonOf } from './automatic.ts';
 import { type MailFile, readBody } from './body.ts';

@@ -1,5 +1,5 @@
-import { dayMs } from '@perennial/domain/calendar/dates';
-import { maxReportAgeDays } from '@perennial/domain/ticket/rules';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import { maxReportAgeDays } from '@perennial/domain/desk/ticket/rules';
 import { first, type Headers } from './headers.ts';
 import { withoutComments } from './verify.ts';
 

@@ -1,8 +1,8 @@
 /** Reads `SMTP_URL`, whose query may ask for an OAuth2 login. */
 import { once } from 'node:events';
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net';
-import { mailPresets, presetTokenUrl } from '@perennial/domain/channel/mail-providers';
-import { isPublicAddress } from '@perennial/domain/net/address';
+import { mailPresets, presetTokenUrl } from '@perennial/domain/desk/channel/mail-providers';
+import { isPublicAddress } from '@perennial/domain/platform/net/address';
 import { type ConnectionUrlOptions, parseConnectionUrl } from 'nodemailer/lib/shared';
 import type { SMTPTransportGetSocket } from 'nodemailer/lib/smtp-transport';
 import type { XOAuth2ProvisionCallback } from 'nodemailer/lib/xoauth2';

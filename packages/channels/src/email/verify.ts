@@ -1,7 +1,7 @@
 /** Decides whether a mail really comes from the domain of its From address. */
 
 import { Resolver } from 'node:dns/promises';
-import { mailDomainOf } from '@perennial/domain/inbound/mail-domain';
+import { mailDomainOf } from '@perennial/domain/desk/inbound/mail-domain';
 import { first, type Headers } from './headers.ts';
 import { messageBytes } from './mime.ts';
 import type { Mail } from './read.ts';

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import { minuteMs } from '@perennial/domain/calendar/dates';
+import { minuteMs } from '@perennial/domain/contracts/calendar/dates';
 import { z } from 'zod';
 import { urlAt } from '../provider.ts';
 import type { RobotProtocol } from './protocol.ts';

@@ -1,6 +1,6 @@
 /** Group robots of WeCom, DingTalk and Feishu. They only send. */
-import type { OpenChannel } from '@perennial/domain/channel/schema';
-import type { RobotKind } from '@perennial/domain/notice/channel';
+import type { OpenChannel } from '@perennial/domain/desk/channel/schema';
+import type { RobotKind } from '@perennial/domain/platform/notice/channel';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { guardedFetch } from '../guarded-fetch.ts';

@@ -1,7 +1,7 @@
 /** Messages to the vendor's staff through the self-built app. */
 
 import { createHash } from 'node:crypto';
-import type { OpenChannel } from '@perennial/domain/channel/schema';
+import type { OpenChannel } from '@perennial/domain/desk/channel/schema';
 import { oneLine } from '@perennial/domain/text/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import { msg } from '@perennial/messages/message';

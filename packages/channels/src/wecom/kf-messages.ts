@@ -1,7 +1,7 @@
 /** Reads what has arrived in a WeChat customer service account. */
 
 import { unescape as percentDecode } from 'node:querystring';
-import type { OpenChannel } from '@perennial/domain/channel/schema';
+import type { OpenChannel } from '@perennial/domain/desk/channel/schema';
 import { type Message, msg, type Text } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { WecomApi } from './api.ts';

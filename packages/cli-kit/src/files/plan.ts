@@ -2,8 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import type { Command } from '@commander-js/extra-typings';
 import type { MigrationFinding, UpgradeFinding } from '@perennial/client/client';
+import { foldFindings } from '@perennial/domain/delivery/migration/check/fold';
 import type { ParsedPlan } from '@perennial/domain/input/plan-file';
-import { foldFindings } from '@perennial/domain/migration/check/fold';
 import type { Cli } from '../cli.ts';
 import { usage } from '../failure.ts';
 import { faultLine, faultsIn } from '../http/problem.ts';

@@ -1,7 +1,7 @@
 /** Options that several commands share. Their descriptions come from the help catalogue. */
 
 import { type Command, Option } from '@commander-js/extra-typings';
-import { rollbackParties } from '@perennial/domain/entitlement/rules';
+import { rollbackParties } from '@perennial/domain/contracts/entitlement/rules';
 import { dayAt } from '@perennial/domain/time/china';
 import type { Cli } from '../cli.ts';
 import { instant, wholeNumber } from './parse.ts';
@@ -38,7 +38,7 @@ export const reportPeriod = (cli: Cli) =>
   ).makeOptionMandatory();
 
 const lastQuarterOf = async (cli: Cli, id: string): Promise<string> => {
-  const { lastEndedPeriod } = await import('@perennial/domain/contract/periods');
+  const { lastEndedPeriod } = await import('@perennial/domain/contracts/contract/periods');
   const { body: contract } = await cli.intake.get('/v1/contracts/{id}', { id });
   // A contract's first quarter has none before it.
   return lastEndedPeriod(contract, 'quarter', cli.now())?.name ?? quarterBefore(cli.now());

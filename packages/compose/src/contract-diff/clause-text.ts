@@ -1,8 +1,8 @@
 /** Translates the parts of a contract's diff that the API words in English, because the audit log stores them so. */
-import { arguedFrom } from '@perennial/domain/fee/rules';
-import { metrics } from '@perennial/domain/metrics/dictionary';
-import { frequencies } from '@perennial/domain/obligation/rules';
-import type { ContractTermsTranslate } from '@perennial/messages/contract-terms';
+import { arguedFrom } from '@perennial/domain/billing/fee/rules';
+import { metrics } from '@perennial/domain/contracts/metrics/dictionary';
+import { frequencies } from '@perennial/domain/contracts/obligation/rules';
+import type { ContractTermsTranslate } from '@perennial/messages/contracts/contract-terms';
 import type { Locale } from '@perennial/messages/translate';
 
 type Context = { c: ContractTermsTranslate; locale: Locale; recipientName: (recipient: string) => string };

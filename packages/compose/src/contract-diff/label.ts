@@ -1,14 +1,14 @@
 /** Names the clauses and recipients in a contract's diff. */
 
-import { serviceKeys } from '@perennial/domain/entitlement/rules';
-import { obligationKinds } from '@perennial/domain/obligation/rules';
-import { stepAudiences } from '@perennial/domain/sla/policy/rules';
-import { impacts, urgencies } from '@perennial/domain/ticket/rules';
-import { contractTermsMessages } from '@perennial/messages/contract-terms';
-import { yearMessages } from '@perennial/messages/contract-year';
+import { serviceKeys } from '@perennial/domain/contracts/entitlement/rules';
+import { obligationKinds } from '@perennial/domain/contracts/obligation/rules';
+import { stepAudiences } from '@perennial/domain/contracts/sla/policy/rules';
+import { impacts, urgencies } from '@perennial/domain/desk/ticket/rules';
+import { contractTermsMessages } from '@perennial/messages/contracts/contract-terms';
+import { yearMessages } from '@perennial/messages/customers/contract-year';
 import { localName } from '@perennial/messages/format/name';
 import { label, labelOrId } from '@perennial/messages/labels';
-import { setupMessages } from '@perennial/messages/setup';
+import { setupMessages } from '@perennial/messages/platform/setup';
 import type { Locale } from '@perennial/messages/translate';
 import { type CreditTrigger, triggerText } from '../contract-terms.ts';
 

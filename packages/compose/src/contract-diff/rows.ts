@@ -1,13 +1,13 @@
 /** What an amendment changes, clause by clause. The vendor's preview and the owner's summary show the same rows. */
 
-import { serviceTerms } from '@perennial/domain/contract/rules';
-import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { serviceTerms } from '@perennial/domain/contracts/contract/rules';
+import { contractTermsMessages } from '@perennial/messages/contracts/contract-terms';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { amountText } from '@perennial/messages/format/money';
 import { localName } from '@perennial/messages/format/name';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
-import { setupMessages } from '@perennial/messages/setup';
-import { summaryMessages } from '@perennial/messages/summary';
+import { setupMessages } from '@perennial/messages/platform/setup';
+import { summaryMessages } from '@perennial/messages/platform/summary';
 import type { Locale } from '@perennial/messages/translate';
 import { clauseText } from './clause-text.ts';
 import { creditNotationText } from './credit-text.ts';

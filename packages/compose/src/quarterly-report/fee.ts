@@ -1,8 +1,8 @@
 /** The fee adjustment as table rows, shared by the printed report and the console. */
-import type { FeeAdjustment, FeeStep } from '@perennial/domain/fee/rules';
-import { metrics } from '@perennial/domain/metrics/dictionary';
-import type { MetricUnit, Words } from '@perennial/domain/metrics/rules';
-import type { QuarterlyCode } from '@perennial/messages/quarterly-report';
+import type { FeeAdjustment, FeeStep } from '@perennial/domain/billing/fee/rules';
+import { metrics } from '@perennial/domain/contracts/metrics/dictionary';
+import type { MetricUnit, Words } from '@perennial/domain/contracts/metrics/rules';
+import type { QuarterlyCode } from '@perennial/messages/contracts/quarterly-report';
 
 export type FeeFormatter = {
   t: (code: QuarterlyCode) => string;

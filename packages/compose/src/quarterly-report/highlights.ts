@@ -1,15 +1,15 @@
 /** What a quarterly report or an annual review says first: on its page, in print, to its signers and in its mail. */
-import { currencyOf } from '@perennial/domain/contract/currency';
-import { isEntered } from '@perennial/domain/contract/entered';
-import { isConclusive } from '@perennial/domain/coverage/rules';
-import type { MetricId } from '@perennial/domain/metrics/rules';
-import { isRepresentative } from '@perennial/domain/quarterly-report/measured';
-import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { currencyOf } from '@perennial/domain/contracts/contract/currency';
+import { isEntered } from '@perennial/domain/contracts/contract/entered';
+import { isConclusive } from '@perennial/domain/contracts/coverage/rules';
+import type { MetricId } from '@perennial/domain/contracts/metrics/rules';
+import { isRepresentative } from '@perennial/domain/contracts/quarterly-report/measured';
+import type { Figure, QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
+import type { Titles, WorkItem } from '@perennial/domain/contracts/work-done/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { dateAt } from '@perennial/domain/time/dates';
-import type { Titles, WorkItem } from '@perennial/domain/work-done/rules';
+import { highlightMessages } from '@perennial/messages/contracts/highlights';
 import { amountText } from '@perennial/messages/format/money';
-import { highlightMessages } from '@perennial/messages/highlights';
 import type { Locale } from '@perennial/messages/translate';
 
 export type Reported = Pick<QuarterlyReport, 'contract' | 'workDone' | 'unmeasured' | 'feeAdjustment'> & {

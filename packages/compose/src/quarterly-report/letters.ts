@@ -1,7 +1,7 @@
 /** Emails about a quarterly report: to the customer once it is signed, and to the vendor if it cannot be sent. */
 
-import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
-import type { Titles } from '@perennial/domain/work-done/rules';
+import type { QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
+import type { Titles } from '@perennial/domain/contracts/work-done/rules';
 import { localTitle } from '@perennial/messages/format/name';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';

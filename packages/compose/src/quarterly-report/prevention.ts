@@ -2,9 +2,9 @@ import {
   type Prevention,
   preventionRows,
   preventionUnits,
-} from '@perennial/domain/quarterly-report/prevention/rules';
+} from '@perennial/domain/contracts/quarterly-report/prevention/rules';
+import { quarterlyMessages } from '@perennial/messages/contracts/quarterly-report';
 import { formatDuration } from '@perennial/messages/format/duration';
-import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import type { Locale } from '@perennial/messages/translate';
 import { coveredText } from '../coverage.ts';
 

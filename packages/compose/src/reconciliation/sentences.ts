@@ -3,11 +3,11 @@ import {
   filtersAway,
   type RowAccount,
   type ValueChange,
-} from '@perennial/domain/migration/reconciliation/rules';
-import type { Reconciliation, ReportTotal } from '@perennial/domain/migration/report/rules';
-import { groupedDigits, moneyText } from '@perennial/domain/migration/value/amount';
+} from '@perennial/domain/delivery/migration/reconciliation/rules';
+import type { Reconciliation, ReportTotal } from '@perennial/domain/delivery/migration/report/rules';
+import { groupedDigits, moneyText } from '@perennial/domain/delivery/migration/value/amount';
+import { reconciliationMessages } from '@perennial/messages/delivery/reconciliation';
 import type { Coded } from '@perennial/messages/plain';
-import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import type { Locale } from '@perennial/messages/translate';
 
 /** `evidence` translates stored findings. The console gets them translated, and does not load their catalogue. */

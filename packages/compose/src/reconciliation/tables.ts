@@ -1,9 +1,9 @@
 /** A reconciliation as tables, which the PDF, the workbook and the console all show. */
-import { reasonIn } from '@perennial/domain/migration/draft/reasons';
-import { type RowAccount, rowOutcomes } from '@perennial/domain/migration/reconciliation/rules';
-import type { Reconciliation, TotalLine } from '@perennial/domain/migration/report/rules';
-import { groupedDigits, moneyText } from '@perennial/domain/migration/value/amount';
-import { reconciliationMessages } from '@perennial/messages/reconciliation';
+import { reasonIn } from '@perennial/domain/delivery/migration/draft/reasons';
+import { type RowAccount, rowOutcomes } from '@perennial/domain/delivery/migration/reconciliation/rules';
+import type { Reconciliation, TotalLine } from '@perennial/domain/delivery/migration/report/rules';
+import { groupedDigits, moneyText } from '@perennial/domain/delivery/migration/value/amount';
+import { reconciliationMessages } from '@perennial/messages/delivery/reconciliation';
 import {
   accountNamer,
   countedParts,

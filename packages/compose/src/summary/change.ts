@@ -1,12 +1,12 @@
 /** The summaries of a ticket's fix and of a change. */
 
-import type { ApprovalPolicy } from '@perennial/domain/approval/rules';
-import { summarize } from '@perennial/domain/approval/summary';
-import type { ChangeRecord } from '@perennial/domain/change/rules';
-import type { Summary } from '@perennial/domain/signature/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { ChangeRecord } from '@perennial/domain/delivery/change/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import type { ApprovalPolicy } from '@perennial/domain/platform/approval/rules';
+import { summarize } from '@perennial/domain/platform/approval/summary';
+import type { Summary } from '@perennial/domain/platform/signature/rules';
+import { runSummaryMessages } from '@perennial/messages/delivery/run-summary';
 import { label } from '@perennial/messages/labels';
-import { runSummaryMessages } from '@perennial/messages/run-summary';
 import type { Locale } from '@perennial/messages/translate';
 import { sitesText, startWithin } from './words.ts';
 

@@ -1,6 +1,6 @@
 /** What a site's check is for, in a sentence. It follows from the check's id, so that signed sets keep their hashes. */
-import type { AnyProbe } from '@perennial/domain/probe/rules';
-import { checkSummaryMessages } from '@perennial/messages/check-summary';
+import type { AnyProbe } from '@perennial/domain/prevention/probe/rules';
+import { checkSummaryMessages } from '@perennial/messages/prevention/check-summary';
 import type { Locale } from '@perennial/messages/translate';
 
 /** `source` is the check's script, query or request. */

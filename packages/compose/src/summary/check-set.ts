@@ -1,10 +1,10 @@
-import { summarize } from '@perennial/domain/approval/summary';
-import { collectorLimits } from '@perennial/domain/collector/rules';
-import { checksIn } from '@perennial/domain/probe/check-set';
-import { type CheckSetContent, methodOf, sourceOf } from '@perennial/domain/probe/rules';
-import { canonicalText } from '@perennial/domain/signature/canonicalize';
-import type { Summary } from '@perennial/domain/signature/rules';
-import { checkSummaryMessages } from '@perennial/messages/check-summary';
+import { summarize } from '@perennial/domain/platform/approval/summary';
+import { canonicalText } from '@perennial/domain/platform/signature/canonicalize';
+import type { Summary } from '@perennial/domain/platform/signature/rules';
+import { collectorLimits } from '@perennial/domain/prevention/collector/rules';
+import { checksIn } from '@perennial/domain/prevention/probe/check-set';
+import { type CheckSetContent, methodOf, sourceOf } from '@perennial/domain/prevention/probe/rules';
+import { checkSummaryMessages } from '@perennial/messages/prevention/check-summary';
 import { isVendorScript, purposeOf } from './check-purpose.ts';
 
 const differenceOf = (

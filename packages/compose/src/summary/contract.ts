@@ -1,13 +1,13 @@
 /** The summaries of work beyond an allowance, a recalculation, and a quarterly report. */
 
-import { summarize } from '@perennial/domain/approval/summary';
-import type { Contract } from '@perennial/domain/contract/rules';
-import type { Overdraw } from '@perennial/domain/entitlement/overdraw';
-import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
-import { costOf, type RecalculationLine } from '@perennial/domain/recalculation/schema';
-import type { Summary } from '@perennial/domain/signature/rules';
-import type { Titles } from '@perennial/domain/work-done/rules';
-import { contractSummaryMessages } from '@perennial/messages/contract-summary';
+import type { Contract } from '@perennial/domain/contracts/contract/rules';
+import type { Overdraw } from '@perennial/domain/contracts/entitlement/overdraw';
+import type { QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
+import { costOf, type RecalculationLine } from '@perennial/domain/contracts/recalculation/schema';
+import type { Titles } from '@perennial/domain/contracts/work-done/rules';
+import { summarize } from '@perennial/domain/platform/approval/summary';
+import type { Summary } from '@perennial/domain/platform/signature/rules';
+import { contractSummaryMessages } from '@perennial/messages/contracts/contract-summary';
 import { amountText } from '@perennial/messages/format/money';
 import { label } from '@perennial/messages/labels';
 import { contractName } from '../contract-title.ts';

@@ -1,4 +1,4 @@
-import type { NamedList, SiteList } from '@perennial/domain/site-survey/model';
+import type { NamedList, SiteList } from '@perennial/domain/delivery/site-survey/model';
 import { type Message, msg } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Locale } from '@perennial/messages/translate';

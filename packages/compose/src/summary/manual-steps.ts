@@ -1,8 +1,8 @@
-import { isInstruction, isManual } from '@perennial/domain/upgrade/manual/rules';
-import { instructionsIn } from '@perennial/domain/upgrade/manual/scripted';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { isInstruction, isManual } from '@perennial/domain/delivery/upgrade/manual/rules';
+import { instructionsIn } from '@perennial/domain/delivery/upgrade/manual/scripted';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
+import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
 import { label } from '@perennial/messages/labels';
-import { manualStepMessages } from '@perennial/messages/manual-step';
 import type { Locale } from '@perennial/messages/translate';
 
 /** What signers must know of a plan's manual steps. Undefined if it has none. */

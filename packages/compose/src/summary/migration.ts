@@ -1,20 +1,24 @@
 /** The summaries of a migration's load, cutover, late rollback and waivers. */
 
-import type { ApprovalPolicy } from '@perennial/domain/approval/rules';
-import { summarize } from '@perennial/domain/approval/summary';
-import { listedBecause } from '@perennial/domain/migration/back/listed';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
-import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
-import { writtenTables } from '@perennial/domain/migration/plan/written-tables';
-import type { Measured, Reconciliation, ReportScope } from '@perennial/domain/migration/report/rules';
-import type { Blocker, MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
-import type { Summary } from '@perennial/domain/signature/rules';
+import { listedBecause } from '@perennial/domain/delivery/migration/back/listed';
+import type { Plan } from '@perennial/domain/delivery/migration/plan/rules';
+import { isFileSource } from '@perennial/domain/delivery/migration/plan/source-kind';
+import { writtenTables } from '@perennial/domain/delivery/migration/plan/written-tables';
+import type {
+  Measured,
+  Reconciliation,
+  ReportScope,
+} from '@perennial/domain/delivery/migration/report/rules';
+import type { Blocker, MigrationRecord, RowCounts } from '@perennial/domain/delivery/migration/run/rules';
+import type { ApprovalPolicy } from '@perennial/domain/platform/approval/rules';
+import { summarize } from '@perennial/domain/platform/approval/summary';
+import type { Summary } from '@perennial/domain/platform/signature/rules';
+import { reconciliationMessages } from '@perennial/messages/delivery/reconciliation';
+import { runSummaryMessages } from '@perennial/messages/delivery/run-summary';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { listText } from '@perennial/messages/format/name';
 import { labelOrId } from '@perennial/messages/labels';
 import type { Text } from '@perennial/messages/message';
-import { reconciliationMessages } from '@perennial/messages/reconciliation';
-import { runSummaryMessages } from '@perennial/messages/run-summary';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Locale } from '@perennial/messages/translate';
 import { differingTotals } from '../mapping-statement.ts';

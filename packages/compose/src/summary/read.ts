@@ -1,8 +1,8 @@
 /** An approval's summary as every page, message and report shows it. */
-import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import { summarySections } from '@perennial/domain/signature/rules';
+import type { ApprovalRecord } from '@perennial/domain/platform/approval/rules';
+import { summarySections } from '@perennial/domain/platform/signature/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { summaryMessages } from '@perennial/messages/summary';
+import { summaryMessages } from '@perennial/messages/platform/summary';
 import type { Locale } from '@perennial/messages/translate';
 
 export type Summarized = Pick<ApprovalRecord, 'statement' | 'summary'>;

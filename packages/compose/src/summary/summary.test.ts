@@ -1,4 +1,4 @@
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { aPlan } from '@perennial/domain/delivery/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
 import { diffRows } from '../contract-diff/rows.ts';
 import { checkSetSummary } from './check-set.ts';

@@ -1,20 +1,20 @@
 /** The summaries of an upgrade, its rehearsal on a copy, and a rollback that loses data. */
 
-import { summarize } from '@perennial/domain/approval/summary';
-import type { Summary } from '@perennial/domain/signature/rules';
-import type { NamedList } from '@perennial/domain/site-survey/model';
-import { briefGapLines, protectionLines } from '@perennial/domain/site-survey/text';
-import { type Deletions, deletionKinds } from '@perennial/domain/upgrade/data/deletions';
-import type { Loss } from '@perennial/domain/upgrade/loss/rules';
-import { lossLines } from '@perennial/domain/upgrade/loss/text';
-import { isScriptless } from '@perennial/domain/upgrade/manual/scriptless';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import type { NamedList } from '@perennial/domain/delivery/site-survey/model';
+import { briefGapLines, protectionLines } from '@perennial/domain/delivery/site-survey/text';
+import { type Deletions, deletionKinds } from '@perennial/domain/delivery/upgrade/data/deletions';
+import type { Loss } from '@perennial/domain/delivery/upgrade/loss/rules';
+import { lossLines } from '@perennial/domain/delivery/upgrade/loss/text';
+import { isScriptless } from '@perennial/domain/delivery/upgrade/manual/scriptless';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
+import { summarize } from '@perennial/domain/platform/approval/summary';
+import type { Summary } from '@perennial/domain/platform/signature/rules';
+import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
+import { runSummaryMessages } from '@perennial/messages/delivery/run-summary';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { listText } from '@perennial/messages/format/name';
 import { timeText } from '@perennial/messages/format/time';
 import { label } from '@perennial/messages/labels';
-import { manualStepMessages } from '@perennial/messages/manual-step';
-import { runSummaryMessages } from '@perennial/messages/run-summary';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Locale } from '@perennial/messages/translate';
 import { listLines } from './coverage.ts';

@@ -1,12 +1,12 @@
 /** Names, times and costs as summaries word them. */
 
-import type { ApprovalPolicy } from '@perennial/domain/approval/rules';
-import { dayMs, hourMs } from '@perennial/domain/calendar/dates';
-import { type Entitlement, type Metering, priceOf } from '@perennial/domain/entitlement/rules';
+import { dayMs, hourMs } from '@perennial/domain/contracts/calendar/dates';
+import { type Entitlement, type Metering, priceOf } from '@perennial/domain/contracts/entitlement/rules';
+import type { ApprovalPolicy } from '@perennial/domain/platform/approval/rules';
+import { runSummaryMessages } from '@perennial/messages/delivery/run-summary';
 import { amountText } from '@perennial/messages/format/money';
 import { listText } from '@perennial/messages/format/name';
-import { runSummaryMessages } from '@perennial/messages/run-summary';
-import { summaryMessages } from '@perennial/messages/summary';
+import { summaryMessages } from '@perennial/messages/platform/summary';
 import type { Locale } from '@perennial/messages/translate';
 
 export const sitesText = (names: readonly string[], locale: Locale): string =>

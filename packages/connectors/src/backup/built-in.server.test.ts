@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { databaseEngines } from '@perennial/domain/site-data/rules';
-import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
-import { step } from '@perennial/domain/upgrade/plan/schema';
+import { databaseEngines } from '@perennial/domain/delivery/site-data/rules';
+import { builtInPrerequisites, builtInSteps } from '@perennial/domain/delivery/site-data/steps';
+import { step } from '@perennial/domain/delivery/upgrade/plan/schema';
 import { sized } from '@perennial/testkit/env';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type ErpDatabase, startErpDatabase } from '../testing/erp-databases.ts';

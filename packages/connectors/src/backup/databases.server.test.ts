@@ -1,6 +1,6 @@
 /** Built-in backups of several databases, and of the values that a dump tends to change. */
 
-import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
+import { builtInPrerequisites, builtInSteps } from '@perennial/domain/delivery/site-data/steps';
 import { soak } from '@perennial/testkit/env';
 import { createConnection } from 'mysql2/promise';
 import { expect, onTestFinished, test } from 'vitest';

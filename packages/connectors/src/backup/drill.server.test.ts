@@ -1,13 +1,19 @@
 /** The scripts of drills that restore a dump, against real servers. */
 
 import { readdirSync } from 'node:fs';
-import { encodeLogin } from '@perennial/domain/site-data/database-url';
-import { databaseEngines } from '@perennial/domain/site-data/rules';
-import { builtInSteps } from '@perennial/domain/site-data/steps';
-import { drillSettings } from '@perennial/features/backup-policy/model';
-import { type DrillStep, resultOf } from '@perennial/features/drill/rules';
-import { checkOf, drillChecks, inputsOf, readStep, stepsOf } from '@perennial/features/drill/rules/checks';
-import { planOf } from '@perennial/features/drill/rules/plan';
+import { encodeLogin } from '@perennial/domain/delivery/site-data/database-url';
+import { databaseEngines } from '@perennial/domain/delivery/site-data/rules';
+import { builtInSteps } from '@perennial/domain/delivery/site-data/steps';
+import { drillSettings } from '@perennial/features/prevention/backup-policy/model';
+import { type DrillStep, resultOf } from '@perennial/features/prevention/drill/rules';
+import {
+  checkOf,
+  drillChecks,
+  inputsOf,
+  readStep,
+  stepsOf,
+} from '@perennial/features/prevention/drill/rules/checks';
+import { planOf } from '@perennial/features/prevention/drill/rules/plan';
 import { localizeFindings } from '@perennial/messages/findings';
 import { scratchProcesses } from '@perennial/testkit/scratch-processes';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

@@ -1,7 +1,7 @@
 /** Built-in backups on MySQL servers whose settings change every new session. */
 
-import { testOlderSessions } from '@perennial/domain/site-data/older-steps';
-import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
+import { testOlderSessions } from '@perennial/domain/delivery/site-data/older-steps';
+import { builtInPrerequisites, builtInSteps } from '@perennial/domain/delivery/site-data/steps';
 import { soak } from '@perennial/testkit/env';
 import { createConnection } from 'mysql2/promise';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';

@@ -1,4 +1,4 @@
-import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
+import { builtInPrerequisites, builtInSteps } from '@perennial/domain/delivery/site-data/steps';
 import { expect, onTestFinished, test } from 'vitest';
 import { createScriptSite } from '../testing/script-site.ts';
 

@@ -1,5 +1,5 @@
 /** Built-in backups on a PostgreSQL server with unusual settings and other people's sessions. */
-import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
+import { builtInPrerequisites, builtInSteps } from '@perennial/domain/delivery/site-data/steps';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { startSystemPostgres, systemPostgres } from '../testing/postgres.ts';

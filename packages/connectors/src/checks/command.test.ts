@@ -1,4 +1,4 @@
-import { automatedCheck } from '@perennial/domain/register/schema';
+import { automatedCheck } from '@perennial/domain/customers/register/schema';
 import { expect, test } from 'vitest';
 import { CheckInconclusive } from '../errors.ts';
 import type { CommandTable } from '../ports.ts';

@@ -1,4 +1,4 @@
-import type { AutomatedCheck } from '@perennial/domain/register/schema';
+import type { AutomatedCheck } from '@perennial/domain/customers/register/schema';
 import { runCommand } from '../command/run.ts';
 import { CheckInconclusive, reasonOf } from '../errors.ts';
 import { evidenceOf } from '../evidence.ts';

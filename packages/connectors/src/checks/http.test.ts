@@ -1,4 +1,4 @@
-import { automatedCheck } from '@perennial/domain/register/schema';
+import { automatedCheck } from '@perennial/domain/customers/register/schema';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { CheckInconclusive } from '../errors.ts';
 import { localDeps } from '../testing/deps.ts';

@@ -1,6 +1,6 @@
 /** A ticket's HTTP and SQL checks. */
-import type { ProbeResult } from '@perennial/domain/probe/rules';
-import { type ProbedCheck, probeOfCheck } from '@perennial/domain/probe/ticket-check';
+import type { ProbeResult } from '@perennial/domain/prevention/probe/rules';
+import { type ProbedCheck, probeOfCheck } from '@perennial/domain/prevention/probe/ticket-check';
 import { CheckInconclusive } from '../errors.ts';
 import { evidenceOf } from '../evidence.ts';
 import type { CheckOutcome, ConnectorDeps, SiteTarget } from '../ports.ts';

@@ -1,4 +1,4 @@
-import type { AutomatedCheck } from '@perennial/domain/register/schema';
+import type { AutomatedCheck } from '@perennial/domain/customers/register/schema';
 import type { CheckOutcome, ConnectorDeps, SiteTarget } from '../ports.ts';
 import { checkCommand } from './command.ts';
 import { checkProbe } from './probe.ts';

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import type { FileSource } from '@perennial/domain/migration/plan/rules';
-import type { SourceFile } from '@perennial/domain/migration/reconciliation/rules';
+import type { FileSource } from '@perennial/domain/delivery/migration/plan/rules';
+import type { SourceFile } from '@perennial/domain/delivery/migration/reconciliation/rules';
 import { openNamed, type ResolveSecret } from './resolve-connection.ts';
 
 /** Many steps check the hashes, so they are cached until the file changes. */

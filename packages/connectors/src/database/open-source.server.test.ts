@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import type { Source, Target } from '@perennial/domain/migration/plan/rules';
+import type { Source, Target } from '@perennial/domain/delivery/migration/plan/rules';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { freePort } from '../testing/free-port.ts';
 import { mariadbMissing, mariadbTitle, startMariadb, type TestMariadb } from '../testing/mariadb.ts';

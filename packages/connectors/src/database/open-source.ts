@@ -1,6 +1,6 @@
-import { textSettingsOf } from '@perennial/domain/migration/plan/encoding-of';
-import type { Source, SourceQuery } from '@perennial/domain/migration/plan/rules';
-import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
+import { textSettingsOf } from '@perennial/domain/delivery/migration/plan/encoding-of';
+import type { Source, SourceQuery } from '@perennial/domain/delivery/migration/plan/rules';
+import { isFileSource } from '@perennial/domain/delivery/migration/plan/source-kind';
 import { mysqlSource } from './mysql/source.ts';
 import type { SourcePort } from './ports.ts';
 import { postgresSource } from './postgres/source.ts';

@@ -1,4 +1,4 @@
-import type { Target } from '@perennial/domain/migration/plan/rules';
+import type { Target } from '@perennial/domain/delivery/migration/plan/rules';
 import type pg from 'pg';
 import { openSession } from './postgres/session.ts';
 import { withoutAddress } from './postgres/without-address.ts';

@@ -1,5 +1,5 @@
 /** Tells the customer's objects from those that a migration puts into the same database. */
-import { type DatabaseObject, objectKinds } from '@perennial/domain/migration/schema-info/rules';
+import { type DatabaseObject, objectKinds } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { names } from './postgres/names.ts';
 
 /** Change logs, a delivery's ledger, the fence of reverse replication, and their triggers, functions and sequences. */

@@ -1,7 +1,7 @@
 /** What a migration needs of the database it reads and of the one it writes. Every adapter runs the same contract suite. */
 
-import type { SourceRow, TargetRow } from '@perennial/domain/migration/row/rules';
-import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { SourceRow, TargetRow } from '@perennial/domain/delivery/migration/row/rules';
+import type { SchemaInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type { Text } from '@perennial/messages/message';
 import type { LargeObjectStore } from './large-objects/store.ts';
 import type { Lines } from './postgres/copy-text/row-reader.ts';

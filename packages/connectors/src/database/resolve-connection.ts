@@ -1,4 +1,4 @@
-import type { ConnectionName } from '@perennial/domain/migration/plan/rules';
+import type { ConnectionName } from '@perennial/domain/delivery/migration/plan/rules';
 import { SourceError, sourceError } from './source-error.ts';
 
 /** Returns the value behind a name. Rejects if there is none, or if it is wanted as a folder that is not allowed. */

@@ -1,5 +1,5 @@
 /** Opens a plain session of a plan's source for the duration of `work`, for queries that `SourcePort` does not offer. */
-import type { DatabaseSource } from '@perennial/domain/migration/plan/rules';
+import type { DatabaseSource } from '@perennial/domain/delivery/migration/plan/rules';
 import type pg from 'pg';
 import * as mysql from './mysql/session.ts';
 import { openSession } from './postgres/session.ts';

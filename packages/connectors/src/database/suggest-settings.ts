@@ -1,6 +1,6 @@
-import type { Source, TextSettings } from '@perennial/domain/migration/plan/rules';
-import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
-import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { Source, TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
+import { isFileSource } from '@perennial/domain/delivery/migration/plan/source-kind';
+import type { SchemaInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { suggestEncodings } from './encoding/suggest.ts';
 import { suggestParentSpelling } from './mysql/suggest-spelling.ts';
 import type { ResolveSecret } from './resolve-connection.ts';

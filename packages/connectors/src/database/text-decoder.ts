@@ -1,5 +1,5 @@
 import { TextDecoder } from 'node:util';
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
 
 /** Throws on bytes that are invalid in the encoding. */
 export type StrictDecoder = { decode: (bytes: Uint8Array) => string };

@@ -1,4 +1,4 @@
-import { encodings } from '@perennial/domain/migration/plan/rules';
+import { encodings } from '@perennial/domain/delivery/migration/plan/rules';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decoderOf } from './text-decoder.ts';

@@ -1,5 +1,5 @@
 /** Encodes text in the old system's encoding; the inverse of `text-decoder.ts`. */
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
 import { toGbk } from './gbk.ts';
 
 /** The encoding has no form for a character; the message names it. */

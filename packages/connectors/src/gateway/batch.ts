@@ -1,7 +1,7 @@
 /** Runs a dashboard's queries at one site. */
 
-import type { QueryBatch } from '@perennial/domain/probe/batch';
-import type { ProbeResult } from '@perennial/domain/probe/rules';
+import type { QueryBatch } from '@perennial/domain/prevention/probe/batch';
+import type { ProbeResult } from '@perennial/domain/prevention/probe/rules';
 import { msg } from '@perennial/messages/message';
 import type { ConnectorHost } from '../ports.ts';
 import { refusal } from '../probe/run.ts';

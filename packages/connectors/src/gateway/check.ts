@@ -1,10 +1,15 @@
 /** Runs a check at a site, from the worker or through the site's agent. */
 
-import { isInSet, needsSignature } from '@perennial/domain/probe/check-set';
-import type { AnyProbe, CheckSetContent, ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
-import type { Site } from '@perennial/domain/register/schema';
-import { comparisonCheckId, siteForComparison } from '@perennial/domain/site-data/comparison';
-import type { AgentWork } from '@perennial/domain/upgrade/agent/task';
+import type { Site } from '@perennial/domain/customers/register/schema';
+import { comparisonCheckId, siteForComparison } from '@perennial/domain/delivery/site-data/comparison';
+import type { AgentWork } from '@perennial/domain/delivery/upgrade/agent/task';
+import { isInSet, needsSignature } from '@perennial/domain/prevention/probe/check-set';
+import type {
+  AnyProbe,
+  CheckSetContent,
+  ProbeResult,
+  SiteCheck,
+} from '@perennial/domain/prevention/probe/rules';
 import { english, msg } from '@perennial/messages/message';
 import { causeOf } from '../errors.ts';
 import type { ConnectorHost } from '../ports.ts';

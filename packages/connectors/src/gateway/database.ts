@@ -1,9 +1,9 @@
 /** Chooses how a migration reaches a database: through a site agent, through SSH, or directly. */
 
-import { allowedAt } from '@perennial/domain/net/allow';
-import type { Site } from '@perennial/domain/register/schema';
+import type { Site } from '@perennial/domain/customers/register/schema';
+import type { AgentTask } from '@perennial/domain/delivery/upgrade/agent/task';
+import { allowedAt } from '@perennial/domain/platform/net/allow';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { AgentTask } from '@perennial/domain/upgrade/agent/task';
 import { msg } from '@perennial/messages/message';
 import { type AgentEndpoint, addressText, type Dial, type Endpoint, routed } from '../database/link/dial.ts';
 import { dialAllowed } from '../database/link/direct.ts';

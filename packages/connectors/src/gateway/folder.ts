@@ -1,5 +1,5 @@
-import { quote } from '@perennial/domain/site-data/scripts/bash';
-import type { TargetRef } from '@perennial/domain/upgrade/target/rules';
+import { quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import type { TargetRef } from '@perennial/domain/delivery/upgrade/target/rules';
 import { openTarget, shellOf } from '../upgrade/open-target.ts';
 import type { Gateway } from './gateway.ts';
 

@@ -2,8 +2,8 @@
  * The one way to a site, for steps, probes, checks, surveys, retention and migrations. This folder decides whether work
  * goes to the site's agent or runs from the worker.
  */
-import type { Site } from '@perennial/domain/register/schema';
-import { agentSilentMs } from '@perennial/domain/site-test/rules';
+import type { Site } from '@perennial/domain/customers/register/schema';
+import { agentSilentMs } from '@perennial/domain/delivery/site-test/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import type { ConnectorHost } from '../ports.ts';

@@ -1,5 +1,5 @@
 /** Finds out which database a site really reaches, by every route: from the worker, from its scripts and from its agents. */
-import type { ReachedDatabase } from '@perennial/domain/site-data/identity';
+import type { ReachedDatabase } from '@perennial/domain/delivery/site-data/identity';
 import { english } from '@perennial/messages/message';
 import { askAgent } from '../upgrade/agent/target.ts';
 import { identifyDirectly, identifyFromScripts, unreached } from '../upgrade/identity/read.ts';

@@ -1,7 +1,7 @@
 /** Redirects scripts, probes and comparisons from a site to its scratch copy. */
 
-import { type Coverage, coverageEnv } from '@perennial/domain/site-data/coverage';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { type Coverage, coverageEnv } from '@perennial/domain/delivery/site-data/coverage';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
 import type { AgentBox } from '../upgrade/agent/port.ts';
 import { agentTarget } from '../upgrade/agent/target.ts';
 import { copyUrl, openScratchCopy } from '../upgrade/scratch/open.ts';

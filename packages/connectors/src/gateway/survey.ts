@@ -1,5 +1,5 @@
 /** Sends a survey's requests to a site: to its agent, or from the worker. */
-import type { ItemKind, SurveyAnswer, SurveyRequest } from '@perennial/domain/site-survey/schema';
+import type { ItemKind, SurveyAnswer, SurveyRequest } from '@perennial/domain/delivery/site-survey/schema';
 import { shorten } from '@perennial/domain/text/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';

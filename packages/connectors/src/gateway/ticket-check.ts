@@ -1,5 +1,5 @@
-import { ticketCheck } from '@perennial/domain/probe/ticket-check';
-import type { AutomatedCheck } from '@perennial/domain/register/schema';
+import type { AutomatedCheck } from '@perennial/domain/customers/register/schema';
+import { ticketCheck } from '@perennial/domain/prevention/probe/ticket-check';
 import { judgeCheck } from '../checks/probe.ts';
 import { runCheck } from '../checks/run.ts';
 import { CheckInconclusive } from '../errors.ts';

@@ -1,5 +1,5 @@
 /** Where checks and rollback steps may call: judged when it is dialled. */
-import { automatedCheck, rollbackStep } from '@perennial/domain/register/schema';
+import { automatedCheck, rollbackStep } from '@perennial/domain/customers/register/schema';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { runCheck } from '../checks/run.ts';
 import { CheckInconclusive, RollbackFailed } from '../errors.ts';

@@ -2,8 +2,8 @@
 import { lookup } from 'node:dns';
 import { request as http, type IncomingMessage } from 'node:http';
 import { request as https } from 'node:https';
-import { destinationOf } from '@perennial/domain/net/destination';
-import { guardedLookup } from '@perennial/domain/net/guarded-lookup';
+import { destinationOf } from '@perennial/domain/platform/net/destination';
+import { guardedLookup } from '@perennial/domain/platform/net/guarded-lookup';
 import { type Body, readBody } from './body.ts';
 
 export type Call = {

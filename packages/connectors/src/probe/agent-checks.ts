@@ -3,8 +3,11 @@
 import { setMaxListeners } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { textHash } from '@perennial/domain/hash/text';
-import { checksIn, contentOf } from '@perennial/domain/probe/check-set';
+import { comparisonCheckId, namesDatabase } from '@perennial/domain/delivery/site-data/comparison';
+import type { AgentConfig } from '@perennial/domain/delivery/upgrade/agent/schema';
+import type { AgentWork } from '@perennial/domain/delivery/upgrade/agent/task';
+import { textHash } from '@perennial/domain/platform/hash/text';
+import { checksIn, contentOf } from '@perennial/domain/prevention/probe/check-set';
 import {
   type AnyProbe,
   type CheckSetContent,
@@ -12,10 +15,7 @@ import {
   probeLimits,
   type ScheduledResult,
   type SiteCheck,
-} from '@perennial/domain/probe/rules';
-import { comparisonCheckId, namesDatabase } from '@perennial/domain/site-data/comparison';
-import type { AgentConfig } from '@perennial/domain/upgrade/agent/schema';
-import type { AgentWork } from '@perennial/domain/upgrade/agent/task';
+} from '@perennial/domain/prevention/probe/rules';
 import { msg } from '@perennial/messages/message';
 import { reasonOf } from '../errors.ts';
 import type { UpgradeTarget } from '../upgrade/ports.ts';

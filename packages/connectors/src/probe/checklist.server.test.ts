@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { databaseSize, inDialect } from '@perennial/domain/probe/built-in-queries';
-import { defaultChecklist } from '@perennial/features/health-check/rules/checklist';
-import { judgeProbe, judgeTableGrowth } from '@perennial/features/health-check/rules/judge';
-import { judgeSlowQueries } from '@perennial/features/health-check/rules/slow-queries';
+import { databaseSize, inDialect } from '@perennial/domain/prevention/probe/built-in-queries';
+import { defaultChecklist } from '@perennial/features/prevention/health-check/rules/checklist';
+import { judgeProbe, judgeTableGrowth } from '@perennial/features/prevention/health-check/rules/judge';
+import { judgeSlowQueries } from '@perennial/features/prevention/health-check/rules/slow-queries';
 import mysql from 'mysql2/promise';
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { probeLimits, type ResultDigest } from '@perennial/domain/probe/rules';
+import { probeLimits, type ResultDigest } from '@perennial/domain/prevention/probe/rules';
 import type { Row } from './reader.ts';
 
 /** Adds up the rows' hashes, so that their order does not matter, duplicates do, and memory is bounded. */

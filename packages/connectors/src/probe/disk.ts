@@ -1,8 +1,8 @@
 /** The disks of a site agent's own machine. Needs no shell, so it also works on Windows. */
 import { statfs } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { type Collected, collectorLimits } from '@perennial/domain/collector/rules';
-import type { Probe } from '@perennial/domain/probe/rules';
+import { type Collected, collectorLimits } from '@perennial/domain/prevention/collector/rules';
+import type { Probe } from '@perennial/domain/prevention/probe/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg, type Text } from '@perennial/messages/message';
 import { reasonOf } from '../errors.ts';

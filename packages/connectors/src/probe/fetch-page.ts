@@ -1,6 +1,6 @@
 /** Sends a probe's request and follows redirects. Every hop passes the address guard. */
 import { unescape as unescapeUrl } from 'node:querystring';
-import { probeLimits } from '@perennial/domain/probe/rules';
+import { probeLimits } from '@perennial/domain/prevention/probe/rules';
 import { type Answer, callSite } from '../http/call.ts';
 import type { PreparedRequest } from './http-request.ts';
 

@@ -1,7 +1,7 @@
 /** Builds a probe's request, with its secrets filled in. */
 
-import type { SecretName } from '@perennial/domain/migration/plan/rules';
-import { type HttpRequest, methodOf } from '@perennial/domain/probe/rules';
+import type { SecretName } from '@perennial/domain/delivery/migration/plan/rules';
+import { type HttpRequest, methodOf } from '@perennial/domain/prevention/probe/rules';
 import { isSecretName } from '../ports.ts';
 import { redactor } from '../upgrade/redact.ts';
 

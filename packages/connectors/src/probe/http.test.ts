@@ -1,10 +1,10 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: probes name their secrets this way
 import { text } from 'node:stream/consumers';
 import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync, zstdCompressSync } from 'node:zlib';
-import { sourceOf } from '@perennial/domain/probe/rules';
-import { probeSchema } from '@perennial/domain/probe/schema';
-import { siteRow } from '@perennial/domain/register/site';
-import { monitorBody } from '@perennial/features/monitor/model';
+import { siteRow } from '@perennial/domain/customers/register/site';
+import { sourceOf } from '@perennial/domain/prevention/probe/rules';
+import { probeSchema } from '@perennial/domain/prevention/probe/schema';
+import { monitorBody } from '@perennial/features/prevention/monitor/model';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { runSiteCheck } from '../gateway/check.ts';
 import { httpSite } from '../testing/http-site.ts';

@@ -1,4 +1,4 @@
-import type { Probe } from '@perennial/domain/probe/rules';
+import type { Probe } from '@perennial/domain/prevention/probe/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import { causeOf, reasonOf } from '../errors.ts';

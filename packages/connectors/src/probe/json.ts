@@ -1,4 +1,4 @@
-import type { HttpAuth } from '@perennial/domain/probe/rules';
+import type { HttpAuth } from '@perennial/domain/prevention/probe/rules';
 import { shownUrl } from '../http/target.ts';
 import { fetchPage } from './fetch-page.ts';
 import { prepareRequest } from './http-request.ts';

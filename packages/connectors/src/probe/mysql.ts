@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { isBlank, type Lexeme, lexSql } from '@perennial/domain/sql/lexer';
+import { isBlank, type Lexeme, lexSql } from '@perennial/domain/platform/sql/lexer';
 import type { Query } from 'mysql2';
 import { connectMysql } from '../database/mysql/connect.ts';
 import type { GuardedSocket } from '../sql/guarded-socket.ts';

@@ -3,8 +3,8 @@
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import { isAddress } from '@perennial/domain/net/address';
-import type { Probe } from '@perennial/domain/probe/rules';
+import { isAddress } from '@perennial/domain/platform/net/address';
+import type { Probe } from '@perennial/domain/prevention/probe/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
 import { GuardedSocket } from '../sql/guarded-socket.ts';
 import type { Finding, ProbeSite } from './port.ts';

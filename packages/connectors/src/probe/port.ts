@@ -1,5 +1,5 @@
-import type { SecretName } from '@perennial/domain/migration/plan/rules';
-import type { HttpAuth, ProbeResult } from '@perennial/domain/probe/rules';
+import type { SecretName } from '@perennial/domain/delivery/migration/plan/rules';
+import type { HttpAuth, ProbeResult } from '@perennial/domain/prevention/probe/rules';
 import type { UpgradeTarget } from '../upgrade/ports.ts';
 
 export type DatabaseAddress = {

@@ -1,4 +1,4 @@
-import type { Probe } from '@perennial/domain/probe/rules';
+import type { Probe } from '@perennial/domain/prevention/probe/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
 import { fieldOf, readJson } from './json.ts';
 import { type Finding, numberIn, type ProbeSite } from './port.ts';

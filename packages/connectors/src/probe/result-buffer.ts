@@ -1,7 +1,7 @@
 /** Results that the vendor has not confirmed yet, in a file that outlives a restart. */
 import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import type { ScheduledResult } from '@perennial/domain/probe/rules';
-import { scheduledResult } from '@perennial/domain/probe/schema';
+import type { ScheduledResult } from '@perennial/domain/prevention/probe/rules';
+import { scheduledResult } from '@perennial/domain/prevention/probe/schema';
 
 /** A week of 20 checks a minute. Beyond it the oldest are dropped, and their time counts as unknown. */
 const maxResults = 200_000;

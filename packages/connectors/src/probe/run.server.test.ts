@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { createServer as createHttps } from 'node:https';
 import { createServer as createTls } from 'node:tls';
-import { probeSchema } from '@perennial/domain/probe/schema';
+import { probeSchema } from '@perennial/domain/prevention/probe/schema';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { freePort } from '../testing/free-port.ts';
 import { stockDatabases } from '../testing/stock-databases.ts';

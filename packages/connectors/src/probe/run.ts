@@ -1,4 +1,4 @@
-import type { AnyProbe, Probe, ProbeResult } from '@perennial/domain/probe/rules';
+import type { AnyProbe, Probe, ProbeResult } from '@perennial/domain/prevention/probe/rules';
 import { asText, msg, type Text } from '@perennial/messages/message';
 import { causeOf } from '../errors.ts';
 import { codedEvidence } from '../evidence.ts';

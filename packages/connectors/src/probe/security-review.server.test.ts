@@ -3,7 +3,7 @@ import {
   findingsCheck,
   queriesOf,
   readFindings,
-} from '@perennial/features/security-review/rules/checks';
+} from '@perennial/features/prevention/security-review/rules/checks';
 import { soak } from '@perennial/testkit/env';
 import mysql from 'mysql2/promise';
 import { expect, onTestFinished, test } from 'vitest';

@@ -1,5 +1,5 @@
-import type { SecretName } from '@perennial/domain/migration/plan/rules';
-import type { Site } from '@perennial/domain/register/schema';
+import type { Site } from '@perennial/domain/customers/register/schema';
+import type { SecretName } from '@perennial/domain/delivery/migration/plan/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import { type ConnectorDeps, isSecretName, type SiteTarget } from '../ports.ts';

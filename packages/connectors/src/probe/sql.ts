@@ -1,7 +1,7 @@
 /** Read-only SQL. The role and the transaction prevent writes. */
 
 import { hash } from 'node:crypto';
-import { type Probe, probeLimits } from '@perennial/domain/probe/rules';
+import { type Probe, probeLimits } from '@perennial/domain/prevention/probe/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import { isMysqlAddress } from '../database/mysql/address.ts';

@@ -1,4 +1,4 @@
-import type { RollbackStep } from '@perennial/domain/register/schema';
+import type { RollbackStep } from '@perennial/domain/customers/register/schema';
 import { runCommand } from '../command/run.ts';
 import { RollbackFailed, reasonOf } from '../errors.ts';
 import { evidenceOf } from '../evidence.ts';

@@ -1,4 +1,4 @@
-import type { RollbackStep } from '@perennial/domain/register/schema';
+import type { RollbackStep } from '@perennial/domain/customers/register/schema';
 import { RollbackFailed, reasonOf } from '../errors.ts';
 import { evidenceOf } from '../evidence.ts';
 import { callSite } from '../http/call.ts';

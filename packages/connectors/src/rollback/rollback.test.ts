@@ -1,4 +1,4 @@
-import { rollbackStep } from '@perennial/domain/register/schema';
+import { rollbackStep } from '@perennial/domain/customers/register/schema';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { RollbackFailed } from '../errors.ts';
 import { runRollback } from '../registry.ts';

@@ -1,8 +1,8 @@
 import { lookup } from 'node:dns';
 import { once } from 'node:events';
 import { Socket } from 'node:net';
-import { isAddress, mayReach, type Reach } from '@perennial/domain/net/address';
-import { guardedLookup } from '@perennial/domain/net/guarded-lookup';
+import { isAddress, mayReach, type Reach } from '@perennial/domain/platform/net/address';
+import { guardedLookup } from '@perennial/domain/platform/net/guarded-lookup';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import type { Endpoint } from '../database/link/dial.ts';

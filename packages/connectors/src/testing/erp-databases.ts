@@ -1,6 +1,6 @@
 /** An ERP's database `erp` with the objects that a careless restore loses, owned by an account with the documented privileges. */
 import { execFileSync } from 'node:child_process';
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
 import { startMariadb } from './mariadb.ts';
 import { startSystemPostgres, systemPostgres } from './postgres.ts';
 

@@ -1,8 +1,8 @@
 /** Opens a site's configured target. */
 
-import { allowedAt, reservedFor } from '@perennial/domain/net/allow';
-import { encodeLogin } from '@perennial/domain/site-data/database-url';
-import type { ScriptHost, TargetRef } from '@perennial/domain/upgrade/target/rules';
+import { encodeLogin } from '@perennial/domain/delivery/site-data/database-url';
+import type { ScriptHost, TargetRef } from '@perennial/domain/delivery/upgrade/target/rules';
+import { allowedAt, reservedFor } from '@perennial/domain/platform/net/allow';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import { type ConnectorDeps, type ConnectorHost, isSecretName } from '../ports.ts';

@@ -6,10 +6,15 @@ import type {
   Question,
   QuestionAnswer,
   SiteFacts,
-} from '@perennial/domain/upgrade/target/rules';
+} from '@perennial/domain/delivery/upgrade/target/rules';
 import type { Shell, Waiting } from './shell/port.ts';
 
-export type { Order, OrderOutcome, Question, QuestionAnswer } from '@perennial/domain/upgrade/target/rules';
+export type {
+  Order,
+  OrderOutcome,
+  Question,
+  QuestionAnswer,
+} from '@perennial/domain/delivery/upgrade/target/rules';
 
 export type { Waiting } from './shell/port.ts';
 

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { SshLogin } from '@perennial/domain/upgrade/target/rules';
+import type { SshLogin } from '@perennial/domain/delivery/upgrade/target/rules';
 import { targetContract } from '@perennial/testkit/upgrade/target-contract';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { freePort } from '../testing/free-port.ts';

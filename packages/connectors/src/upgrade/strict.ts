@@ -1,4 +1,4 @@
-import { quote } from '@perennial/domain/site-data/scripts/bash';
+import { quote } from '@perennial/domain/delivery/site-data/scripts/bash';
 import type { UpgradeTarget } from './ports.ts';
 
 /** Bash has `inherit_errexit` from 4.4 on. It shares the script's first line, so that errors name the right line. */

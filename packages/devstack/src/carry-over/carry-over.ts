@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CopyReport } from '@perennial/store/local/copy';
+import type { CopyReport } from '@perennial/store/platform/local/copy';
 import { mongodSpec } from '../daemons/mongod.ts';
 import type { Place } from '../place.ts';
 import { randomBase } from '../ports.ts';
@@ -29,7 +29,7 @@ const masterKeyOf = ({ dir, env }: Place): Buffer => {
 };
 
 const copy = async ({ place, port, signal }: Options): Promise<CopyReport> => {
-  const { copyStore } = await import('@perennial/store/local/copy');
+  const { copyStore } = await import('@perennial/store/platform/local/copy');
   const scratch = join(place.dir, scratchFolder);
   rmSync(scratch, { recursive: true, force: true });
   const formerPort = await randomBase();

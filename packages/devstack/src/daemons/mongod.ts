@@ -32,7 +32,7 @@ const localParameters = [
 const replicaSetName = 'perennial';
 
 const becomePrimaryHere = async (port: number, replicaSet: string): Promise<boolean> =>
-  (await import('@perennial/store/local/replica-set')).becomePrimary(port, replicaSet);
+  (await import('@perennial/store/platform/local/replica-set')).becomePrimary(port, replicaSet);
 
 /** MongoDB as a replica set of one member, because transactions need a replica set. */
 export const mongodSpec = async (options: MongodOptions): Promise<ChildSpec> => {

@@ -1,8 +1,8 @@
-import { chinaYears } from '@perennial/domain/calendar/china/index';
-import { calendarOf } from '@perennial/domain/calendar/holiday-set/resolve';
-import { termsFor } from '@perennial/domain/contract/terms';
-import { firstClocks } from '@perennial/domain/sla/first-clocks';
-import { requiredLevels } from '@perennial/domain/ticket/rules';
+import { chinaYears } from '@perennial/domain/contracts/calendar/china/index';
+import { calendarOf } from '@perennial/domain/contracts/calendar/holiday-set/resolve';
+import { termsFor } from '@perennial/domain/contracts/contract/terms';
+import { firstClocks } from '@perennial/domain/contracts/sla/first-clocks';
+import { requiredLevels } from '@perennial/domain/desk/ticket/rules';
 import { expect, test } from 'vitest';
 import { demoCalendar, demoContracts, demoDrafts, demoStart } from './contracts.ts';
 

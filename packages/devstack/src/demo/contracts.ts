@@ -2,16 +2,16 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkCalendar } from '@perennial/domain/calendar/check';
-import { dayMs, hourMs, minuteMs } from '@perennial/domain/calendar/dates';
-import type { CalendarFile } from '@perennial/domain/calendar/schema';
-import { checkContract } from '@perennial/domain/contract/check';
-import { moveExample } from '@perennial/domain/contract/move-example';
-import { pinCalendars } from '@perennial/domain/contract/pin';
-import type { ContractDraft, ContractOf } from '@perennial/domain/contract/rules';
-import { contractRow } from '@perennial/domain/contract/schema';
+import { checkCalendar } from '@perennial/domain/contracts/calendar/check';
+import { dayMs, hourMs, minuteMs } from '@perennial/domain/contracts/calendar/dates';
+import type { CalendarFile } from '@perennial/domain/contracts/calendar/schema';
+import { checkContract } from '@perennial/domain/contracts/contract/check';
+import { moveExample } from '@perennial/domain/contracts/contract/move-example';
+import { pinCalendars } from '@perennial/domain/contracts/contract/pin';
+import type { ContractDraft, ContractOf } from '@perennial/domain/contracts/contract/rules';
+import { contractRow } from '@perennial/domain/contracts/contract/schema';
+import type { Hours } from '@perennial/domain/contracts/sla/policy/rules';
 import type { FieldFault } from '@perennial/domain/errors';
-import type { Hours } from '@perennial/domain/sla/policy/rules';
 import { addMonths, dateAt } from '@perennial/domain/time/dates';
 import { parse } from 'yaml';
 import { rootOf } from '../here.ts';

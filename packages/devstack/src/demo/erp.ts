@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import type { RunQueries } from '@perennial/domain/probe/batch';
+import type { RunQueries } from '@perennial/domain/prevention/probe/batch';
 import { installed, rootOf } from '../here.ts';
 
 export const erpSites = ['acme-shanghai', 'acme-suzhou'];

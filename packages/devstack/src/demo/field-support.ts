@@ -1,5 +1,5 @@
 /** For `npm start`: a module whose self-diagnosis finds a fault, and a ticket with a remote session and a visit. */
-import { moduleRow } from '@perennial/domain/register/schema';
+import { moduleRow } from '@perennial/domain/customers/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import type { Post } from './tickets.ts';

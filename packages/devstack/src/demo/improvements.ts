@@ -1,7 +1,7 @@
 /** What is done about the demo's faults: each quarterly report carries it until it is done. */
 
-import { dayMs } from '@perennial/domain/calendar/dates';
-import type { Improvement } from '@perennial/domain/improvement/record';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import type { Improvement } from '@perennial/domain/contracts/improvement/record';
 import type { Post } from './tickets.ts';
 
 const demoImprovements = (now: number): Partial<Improvement>[] => {

@@ -1,5 +1,5 @@
 /** Makes the local mail viewer the demo vendor's mail gateway. */
-import { emailGatewayKind } from '@perennial/domain/channel/kinds/email';
+import { emailGatewayKind } from '@perennial/domain/desk/channel/kinds/email';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import { type Gateway, gatewayFile, readGateway, viewerServer } from '../mail/gateway.ts';

@@ -1,8 +1,8 @@
 /** A few monitors of the demo's sites. None of them opens a ticket. */
 
 import type { Scope } from '@perennial/domain/scope/rules';
-import { monitorBody, withDefaults } from '@perennial/features/monitor/model';
-import { sitesOf } from '@perennial/features/monitor/queries/availability';
+import { monitorBody, withDefaults } from '@perennial/features/prevention/monitor/model';
+import { sitesOf } from '@perennial/features/prevention/monitor/queries/availability';
 import type { Store } from '@perennial/features/store';
 
 const monitor = (id: string, written: object) => ({

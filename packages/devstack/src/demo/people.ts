@@ -1,7 +1,7 @@
 /** One person for each role, with a login, so that everything can be tried as everybody. Secrets of the local demo only. */
 import { randomBytes } from 'node:crypto';
-import { requiredCourse } from '@perennial/domain/access/training';
-import { dayMs } from '@perennial/domain/calendar/dates';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import { requiredCourse } from '@perennial/domain/platform/access/training';
 import { isCustomerRole, roles, type Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import type { DemoPeople, DemoPerson, DemoRole } from '../ready.ts';

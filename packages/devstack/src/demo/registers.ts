@@ -1,5 +1,5 @@
 /** The demo's registers: one vendor, two customers, three sites, and the people who look after them. */
-import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
+import type { RegisterName, RegisterRow } from '@perennial/domain/customers/register/schema';
 
 type Rows = {
   [N in Exclude<

@@ -1,8 +1,8 @@
 /** Fills an empty stack with the demo; on a stack that has it already, answers the same keys again. */
 
 import { join } from 'node:path';
-import { chinaYears } from '@perennial/domain/calendar/china/index';
-import { calendarOf } from '@perennial/domain/calendar/holiday-set/resolve';
+import { chinaYears } from '@perennial/domain/contracts/calendar/china/index';
+import { calendarOf } from '@perennial/domain/contracts/calendar/holiday-set/resolve';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';

@@ -3,7 +3,7 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Tour, tourFile } from '@perennial/domain/demo/rules';
+import { type Tour, tourFile } from '@perennial/domain/platform/demo/rules';
 import { installed, rootOf } from '../here.ts';
 import type { StartOptions } from '../options.ts';
 import { writeJson } from '../process/files.ts';

@@ -1,5 +1,5 @@
 /** What comes when, and when nothing may: the demo's version plan and freezes. */
-import type { RegisterRow } from '@perennial/domain/register/schema';
+import type { RegisterRow } from '@perennial/domain/customers/register/schema';
 
 const customers = ['acme', 'bohai'];
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isScratchTenant } from '@perennial/domain/vendor/scratch';
-import { tenantsIn } from '@perennial/store/local/tenants';
+import { isScratchTenant } from '@perennial/domain/platform/vendor/scratch';
+import { tenantsIn } from '@perennial/store/platform/local/tenants';
 import { demoTenant } from './seed.ts';
 
 /** A first start that was interrupted leaves the demo's registers without demo.json. */

@@ -1,6 +1,6 @@
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
-import { longestMs, msOf, parseDuration } from '../contract/duration/parse.ts';
+import { longestMs, msOf, parseDuration } from '../contracts/contract/duration/parse.ts';
 import { rule } from './rule.ts';
 
 const days = msg('duration.inHours');

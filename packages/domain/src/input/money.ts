@@ -1,7 +1,7 @@
 /** Sums of money as people type them: `120000`, `¥120,000.00`, `12万`, `1万2`, `USD 5,000`. */
 
 import { minorUnits } from '@perennial/messages/format/money';
-import { isCurrency } from '../contract/currency.ts';
+import { isCurrency } from '../contracts/contract/currency.ts';
 import { halfWidth } from './half-width.ts';
 
 /** In minor units. */

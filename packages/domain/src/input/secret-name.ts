@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { SecretName } from '../migration/plan/rules.ts';
+import type { SecretName } from '../delivery/migration/plan/rules.ts';
 import { rule } from './rule.ts';
 
 const isSecretName = (name: string): name is SecretName => /^(secret|env):[A-Z][A-Z0-9_]{0,62}$/.test(name);

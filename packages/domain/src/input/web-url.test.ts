@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { holidaySource } from '../calendar/holiday-set/schema.ts';
-import { automatedCheck, rollbackStep, siteRow, webhookRow } from '../register/schema.ts';
+import { holidaySource } from '../contracts/calendar/holiday-set/schema.ts';
+import { automatedCheck, rollbackStep, siteRow, webhookRow } from '../customers/register/schema.ts';
 import { stepUrl, webUrl } from './web-url.ts';
 
 const refused = [

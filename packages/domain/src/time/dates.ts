@@ -1,5 +1,5 @@
-import { dateOf, dayMs, dayOf } from '../calendar/dates.ts';
-import { instantOf, localAt } from '../calendar/zone.ts';
+import { dateOf, dayMs, dayOf } from '../contracts/calendar/dates.ts';
+import { instantOf, localAt } from '../contracts/calendar/zone.ts';
 import type { DateRange } from './rules.ts';
 
 const dayNumber = (date: string): number => dayOf(date) ?? Number.NaN;

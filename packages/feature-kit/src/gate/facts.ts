@@ -1,4 +1,4 @@
-import type { DeliveryTranslate } from '@perennial/messages/delivery';
+import type { DeliveryTranslate } from '@perennial/messages/delivery/pages';
 import { minuteText } from '@perennial/messages/format/time';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 

@@ -1,7 +1,7 @@
 /** Signature gates: a record requests an approval of its hash, waits, and then acts on the decision. */
-import type { ApprovalRecord, Signed } from '@perennial/domain/approval/rules';
+import type { ApprovalRecord, Signed } from '@perennial/domain/platform/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { ApprovalDraft } from '@perennial/store/approval/port';
+import type { ApprovalDraft } from '@perennial/store/platform/approval/port';
 import { requestSignature, type SignatureDeps } from './request.ts';
 
 export type Decision = {

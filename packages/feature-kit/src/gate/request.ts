@@ -1,8 +1,8 @@
 /** The only way for a feature to request a signature. The import checker rejects other calls of the store's `request`. */
 import type { Scope } from '@perennial/domain/scope/rules';
-import { approvalFor } from '@perennial/store/approval/find';
-import type { ApprovalDraft, ApprovalOutcome, RequestOptions } from '@perennial/store/approval/port';
 import type { PlatformStore } from '@perennial/store/open';
+import { approvalFor } from '@perennial/store/platform/approval/find';
+import type { ApprovalDraft, ApprovalOutcome, RequestOptions } from '@perennial/store/platform/approval/port';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 
 export type SignatureDeps = { store: Pick<PlatformStore, 'approvals'> };

@@ -6,7 +6,7 @@ import type { LineOf } from '@perennial/domain/input/yaml/lines';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import { parseJson } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
-import type { PlanText } from '@perennial/store/flow/port';
+import type { PlanText } from '@perennial/store/platform/flow/port';
 import type { Context } from 'hono';
 import { z } from 'zod';
 import { readFileText } from './read-file.ts';

@@ -1,7 +1,7 @@
 import { DomainError, httpStatus, refusedBy } from '@perennial/domain/errors';
-import { type HeldRun, heldMessage } from '@perennial/domain/flow/restore-hold/rules';
+import { type HeldRun, heldMessage } from '@perennial/domain/platform/flow/restore-hold/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { RestoreHolds } from '@perennial/store/flow/restore-hold';
+import type { RestoreHolds } from '@perennial/store/platform/flow/restore-hold';
 
 /** Accepted while a run is held. The steps that they cause wait for the confirmation like any other. */
 const accepted = ['pause', 'abort', 'rollback', 'add-issue'];

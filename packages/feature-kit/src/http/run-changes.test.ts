@@ -1,5 +1,5 @@
+import type { MigrationRecord } from '@perennial/domain/delivery/migration/run/rules';
 import { DomainError } from '@perennial/domain/errors';
-import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { coded } from '@perennial/messages/message';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { expect, test } from 'vitest';

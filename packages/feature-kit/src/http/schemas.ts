@@ -1,11 +1,11 @@
 /** Response schemas that several features share. */
 
-import { serviceKeys } from '@perennial/domain/entitlement/rules';
-import { accountChangeKinds } from '@perennial/domain/people/account-change';
+import { serviceKeys } from '@perennial/domain/contracts/entitlement/rules';
+import { clockKinds } from '@perennial/domain/contracts/sla/policy/rules';
+import { levels } from '@perennial/domain/desk/ticket/rules';
+import { accountChangeKinds } from '@perennial/domain/platform/people/account-change';
+import { verdicts } from '@perennial/domain/platform/signature/rules';
 import { roles } from '@perennial/domain/scope/rules';
-import { verdicts } from '@perennial/domain/signature/rules';
-import { clockKinds } from '@perennial/domain/sla/policy/rules';
-import { levels } from '@perennial/domain/ticket/rules';
 import { instant, jsonObject, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 

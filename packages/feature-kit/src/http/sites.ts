@@ -1,13 +1,13 @@
+import type { Site } from '@perennial/domain/customers/register/schema';
 import { invalidField, notFound } from '@perennial/domain/errors';
-import type { StoredRecord } from '@perennial/domain/record/define';
-import type { Site } from '@perennial/domain/register/schema';
+import type { StoredRecord } from '@perennial/domain/platform/record/define';
+import { canonicalText } from '@perennial/domain/platform/signature/canonicalize';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { msg } from '@perennial/messages/message';
 import { readReason } from '@perennial/service-kit/reason';
 import { everyItem } from '@perennial/store/every-item';
 import type { PlatformStore } from '@perennial/store/open';
-import type { RecordRepository } from '@perennial/store/record/repository';
+import type { RecordRepository } from '@perennial/store/platform/record/repository';
 import type { Context } from 'hono';
 import type { z } from 'zod';
 import { parseFileAs, readFileBody } from './read-file.ts';

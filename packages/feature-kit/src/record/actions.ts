@@ -1,13 +1,13 @@
 /** Named actions on a record, each served as `POST /v1/{path}/{no}/{name}`. */
-import type { Procedure } from '@perennial/domain/access/rules';
-import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import type { Edit } from '@perennial/domain/record/lifecycle';
+import type { Procedure } from '@perennial/domain/platform/access/rules';
+import type { RecordType, StoredRecord } from '@perennial/domain/platform/record/define';
+import type { Edit } from '@perennial/domain/platform/record/lifecycle';
+import { canonicalText } from '@perennial/domain/platform/signature/canonicalize';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { App } from '@perennial/service-kit/app';
 import { route } from '@perennial/service-kit/route';
 import type { Session } from '@perennial/store/core/transaction';
-import type { RecordRepository } from '@perennial/store/record/repository';
+import type { RecordRepository } from '@perennial/store/platform/record/repository';
 import type { z } from 'zod';
 import { findRecord, tagOf, type View } from './read-routes.ts';
 

@@ -1,10 +1,15 @@
 /** One shape for records of any type, as the inbox, the command palette and the timeline list them. */
 
-import { fieldValue, idOf, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
-import type { Task } from '@perennial/domain/record/task';
+import type { Level } from '@perennial/domain/desk/ticket/rules';
+import type { TicketTurn } from '@perennial/domain/desk/ticket/turn/rules';
+import {
+  fieldValue,
+  idOf,
+  type RecordType,
+  type StoredRecord,
+} from '@perennial/domain/platform/record/define';
+import type { Task } from '@perennial/domain/platform/record/task';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Level } from '@perennial/domain/ticket/rules';
-import type { TicketTurn } from '@perennial/domain/ticket/turn/rules';
 import type { Locale } from '@perennial/messages/translate';
 
 export type Entry = {

@@ -1,8 +1,8 @@
 /** The routes that list and get the records of one type. */
 
 import { notFound } from '@perennial/domain/errors';
-import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { listQuery } from '@perennial/domain/record/schema';
+import type { RecordType, StoredRecord } from '@perennial/domain/platform/record/define';
+import { listQuery } from '@perennial/domain/platform/record/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Locale } from '@perennial/messages/translate';
@@ -10,7 +10,7 @@ import type { App } from '@perennial/service-kit/app';
 import { localeOf } from '@perennial/service-kit/language';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import type { RecordRepository } from '@perennial/store/record/repository';
+import type { RecordRepository } from '@perennial/store/platform/record/repository';
 import type { z } from 'zod';
 
 /** A response schema, and the record with the computed fields that the schema adds. */

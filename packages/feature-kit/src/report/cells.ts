@@ -1,7 +1,7 @@
 /** Cells with a real type: numbers are reckoned with, dates sorted, and no text of a ticket is ever a formula. */
 
-import { hourMs } from '@perennial/domain/calendar/dates';
-import { localAt } from '@perennial/domain/calendar/zone';
+import { hourMs } from '@perennial/domain/contracts/calendar/dates';
+import { localAt } from '@perennial/domain/contracts/calendar/zone';
 import { currencyDigits } from '@perennial/messages/format/money';
 import type { Cell } from 'write-excel-file/node';
 

@@ -1,8 +1,8 @@
+import { unknownPlace } from '@perennial/domain/desk/ticket/context/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
+import { contextMessages } from '@perennial/messages/desk/ticket-context';
 import { localName, localTitle } from '@perennial/messages/format/name';
-import { layoutMessages } from '@perennial/messages/report-layout';
-import { contextMessages } from '@perennial/messages/ticket-context';
+import { layoutMessages } from '@perennial/messages/platform/report-layout';
 import type { Locale } from '@perennial/messages/translate';
 import type { Issuer, Letterhead } from '@perennial/report-layout/page/model';
 import { everyItem } from '@perennial/store/every-item';

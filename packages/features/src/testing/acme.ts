@@ -1,15 +1,15 @@
 /** One of everything that belongs to the customer Acme; every text of it holds `word`. */
 
-import { aChange } from '@perennial/domain/change/testing/a-change';
-import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
-import { aRelease } from '@perennial/domain/release/testing/a-release';
+import { aNotice } from '@perennial/domain/contracts/change-notice/testing/a-notice';
+import { aChange } from '@perennial/domain/delivery/change/testing/a-change';
+import { aRelease } from '@perennial/domain/delivery/release/testing/a-release';
 import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
-import { seedArticle } from '../article/testing/access-cases.ts';
-import { seedCheckSet } from '../check-set/testing/access-cases.ts';
-import { seedInbound } from '../inbound/testing/access-cases.ts';
-import { seedMonitor } from '../monitor/testing/access-cases.ts';
-import { seedProduct } from '../product/testing/access-cases.ts';
+import { seedArticle } from '../desk/article/testing/access-cases.ts';
+import { seedInbound } from '../desk/inbound/testing/access-cases.ts';
+import { seedCheckSet } from '../prevention/check-set/testing/access-cases.ts';
+import { seedMonitor } from '../prevention/monitor/testing/access-cases.ts';
+import { seedProduct } from '../prevention/product/testing/access-cases.ts';
 import { seedFeatures } from './access-cases.ts';
 import { noteBreach } from './breach.ts';
 import { contractYaml, officeYaml } from './files.ts';

@@ -3,10 +3,10 @@
  * month. The clock starts on 1 March.
  */
 
-import { approvalFor } from '@perennial/store/approval/find';
+import { approvalFor } from '@perennial/store/platform/approval/find';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
-import { applyOutcome, approvalOf } from '../annual-review/actions/follow.ts';
-import { followRenewal } from '../renewal/actions/follow.ts';
+import { applyOutcome, approvalOf } from '../customers/annual-review/actions/follow.ts';
+import { followRenewal } from '../customers/renewal/actions/follow.ts';
 import { reducerFlow } from './reducer-flow.ts';
 import { openSigners } from './signers.ts';
 import { aBody, aContract } from './tenant.ts';

@@ -1,8 +1,8 @@
 /** People of two customers and the vendor's signers, with keys that last for years of skipped time. */
-import { registers } from '@perennial/domain/register/schema';
+import { registers } from '@perennial/domain/customers/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { sweepSurveys } from '../survey/actions/sweep.ts';
-import { sweepTraining } from '../training/actions/sweep.ts';
+import { sweepSurveys } from '../quality/survey/actions/sweep.ts';
+import { sweepTraining } from '../quality/training/actions/sweep.ts';
 import { openSigners } from './signers.ts';
 
 export const day = 86_400_000;

@@ -1,15 +1,16 @@
 /** Stands in for the workflows and the workers of migrations: the real reducer, and answers by script. */
-import { isApplied } from '@perennial/definitions/flow/command-ids';
-import { refusalOf } from '@perennial/definitions/migration/allow';
-import { apply, initialState } from '@perennial/definitions/migration/apply';
-import type { WorkflowState } from '@perennial/definitions/migration/state';
+
+import { refusalOf } from '@perennial/definitions/delivery/migration/allow';
+import { apply, initialState } from '@perennial/definitions/delivery/migration/apply';
+import type { WorkflowState } from '@perennial/definitions/delivery/migration/state';
+import { isApplied } from '@perennial/definitions/platform/flow/command-ids';
+import type { JobAnswer } from '@perennial/domain/delivery/migration/job/answer';
+import type { JobKind, JobQuestion } from '@perennial/domain/delivery/migration/job/rules';
+import type { MigrationCommand } from '@perennial/domain/delivery/migration/run/commands/rules';
+import { refusals } from '@perennial/domain/delivery/migration/run/refusals/rules';
+import type { HoldUp, MigrationRecord } from '@perennial/domain/delivery/migration/run/rules';
+import { facts, fresh, legacy } from '@perennial/domain/delivery/migration/testing/a-migration';
 import { DomainError, refusedBy } from '@perennial/domain/errors';
-import type { JobAnswer } from '@perennial/domain/migration/job/answer';
-import type { JobKind, JobQuestion } from '@perennial/domain/migration/job/rules';
-import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
-import { refusals } from '@perennial/domain/migration/run/refusals/rules';
-import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
-import { facts, fresh, legacy } from '@perennial/domain/migration/testing/a-migration';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { coded } from '@perennial/messages/message';
 import { parseWorkflowId } from '@perennial/temporal/ids';

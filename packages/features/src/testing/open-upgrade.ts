@@ -1,6 +1,7 @@
 /** An upgrade whose sites are planned, as it is once its rollout has begun. */
+
+import { noSites, type UpgradeRecord } from '@perennial/domain/delivery/upgrade/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { noSites, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { fleetPlan } from '@perennial/testkit/flow/fleet';
 import type { Store } from '../store.ts';

@@ -6,12 +6,12 @@ import { dayAt } from '@perennial/domain/time/china';
 import { createIntake } from '@perennial/intake/app';
 import type { App } from '@perennial/service-kit/app';
 import { createLogger } from '@perennial/service-kit/logger';
-import { type AuthDatabase, openAuthDatabase } from '@perennial/store/identity/auth-database';
+import { type AuthDatabase, openAuthDatabase } from '@perennial/store/platform/identity/auth-database';
 import { checkResponses } from '@perennial/testkit/api/check-responses';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { Secret, TOTP } from 'otpauth';
-import { createIdentity, type Identity } from '../identity/api/identity.ts';
 import { openStore } from '../open-store.ts';
+import { createIdentity, type Identity } from '../platform/identity/api/identity.ts';
 import type { Store } from '../store.ts';
 import { seedTenant } from './tenant.ts';
 

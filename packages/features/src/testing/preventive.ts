@@ -1,5 +1,5 @@
 /** People who sign, a contract with limits, and what the worker would pass to its jobs. */
-import { allServices } from '@perennial/domain/contract/testing/files';
+import { allServices } from '@perennial/domain/contracts/contract/testing/files';
 import { createLogger } from '@perennial/service-kit/logger';
 import { openSigners } from './signers.ts';
 import { aContract } from './tenant.ts';

@@ -1,9 +1,9 @@
 /** A world with a local WeCom and Aliyun on its clock, and two agents with phones. No channel is set up yet. */
 import { providerChannels } from '@perennial/channels/providers';
-import { personRow } from '@perennial/domain/register/schema';
+import { personRow } from '@perennial/domain/customers/register/schema';
 import { type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { createLogger } from '@perennial/service-kit/logger';
-import type { ChannelDraft } from '@perennial/store/channel/port';
+import type { ChannelDraft } from '@perennial/store/desk/channel/port';
 import { fakeAliyun } from '@perennial/testkit/channels/fake-aliyun';
 import type { Callback } from '@perennial/testkit/channels/fake-wecom/callbacks';
 import { fakeWecom } from '@perennial/testkit/channels/fake-wecom/server';

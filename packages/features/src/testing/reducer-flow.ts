@@ -1,15 +1,15 @@
 /** Stands in for the workflows: every ticket is played by the real reducer, and what it does is written to the store. */
 
-import { withCommandId } from '@perennial/definitions/flow/command-ids';
-import { actionRefusal } from '@perennial/definitions/ticket/action';
-import { isApplied } from '@perennial/definitions/ticket/allow';
-import { apply, initialState } from '@perennial/definitions/ticket/apply';
-import type { TicketInput } from '@perennial/definitions/ticket/contract';
-import { planRequestsOf } from '@perennial/definitions/ticket/forecast';
-import type { ReducerEvent, TicketState } from '@perennial/definitions/ticket/state';
+import { actionRefusal } from '@perennial/definitions/desk/ticket/action';
+import { isApplied } from '@perennial/definitions/desk/ticket/allow';
+import { apply, initialState } from '@perennial/definitions/desk/ticket/apply';
+import type { TicketInput } from '@perennial/definitions/desk/ticket/contract';
+import { planRequestsOf } from '@perennial/definitions/desk/ticket/forecast';
+import type { ReducerEvent, TicketState } from '@perennial/definitions/desk/ticket/state';
+import { withCommandId } from '@perennial/definitions/platform/flow/command-ids';
+import { planClock } from '@perennial/domain/contracts/sla/plan';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import { DomainError } from '@perennial/domain/errors';
-import { planClock } from '@perennial/domain/sla/plan';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { coded } from '@perennial/messages/message';
 import type { Store } from '../store.ts';
 import type { Given } from './world.ts';

@@ -1,4 +1,4 @@
-import { periodicTasks } from '@perennial/domain/periodic/rules';
+import { periodicTasks } from '@perennial/domain/platform/periodic/rules';
 import type { JobDeps } from '../background.ts';
 import { jobs } from '../registry/jobs.ts';
 

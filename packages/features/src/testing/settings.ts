@@ -1,5 +1,5 @@
+import type { SettingsChange } from '@perennial/domain/platform/vendor/schema';
 import { vendorOf } from '@perennial/domain/scope/rules';
-import type { SettingsChange } from '@perennial/domain/vendor/schema';
 import type { Store } from '../store.ts';
 
 /** For a test of a value that is not a new vendor's default. */

@@ -2,14 +2,14 @@
 
 import { softAuthenticator } from '@perennial/devstack/passkey/authenticator';
 import { DomainError } from '@perennial/domain/errors';
+import type { Authentication } from '@perennial/domain/platform/signature/rules';
 import { type Role, systemActor } from '@perennial/domain/scope/rules';
-import type { Authentication } from '@perennial/domain/signature/rules';
 import { coded } from '@perennial/messages/message';
 import { approvalFlow } from '@perennial/testkit/flow/approval-flow';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import type { ApprovalDeps } from '../api-deps.ts';
-import { serialiser } from '../identity/api/serially.ts';
-import { createStepUp } from '../identity/api/step-up.ts';
+import { serialiser } from '../platform/identity/api/serially.ts';
+import { createStepUp } from '../platform/identity/api/step-up.ts';
 import { testIdentity } from './identity.ts';
 import { auditGrant, openWorld } from './world.ts';
 

@@ -7,7 +7,7 @@ import { agentTarget } from '@perennial/connectors/upgrade/agent/target';
 import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
 import type { UpgradeTarget } from '@perennial/connectors/upgrade/ports';
 import { localShell } from '@perennial/connectors/upgrade/shell/local';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import type { World } from './world.ts';

@@ -1,4 +1,4 @@
-import type { Job, JobKind, JobProgress } from '@perennial/domain/background/rules';
+import type { Job, JobKind, JobProgress } from '@perennial/domain/platform/background/rules';
 import type { Store } from '../store.ts';
 
 /** Stands in for the relay and the workflow: takes each due job up to its next wait. Returns the number of jobs. */

@@ -1,5 +1,5 @@
-import { type Contract, contractRow } from '@perennial/domain/contract/schema';
-import { type RegisterName, registers } from '@perennial/domain/register/schema';
+import { type Contract, contractRow } from '@perennial/domain/contracts/contract/schema';
+import { type RegisterName, registers } from '@perennial/domain/customers/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { DateRange } from '@perennial/domain/time/rules';
 import type { Store } from '../store.ts';

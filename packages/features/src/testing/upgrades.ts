@@ -1,15 +1,18 @@
 /** Stands in for the workflows of upgrades and their sites: the real reducers, whose work nobody does. */
-import { refusalOf as siteRefusalOf } from '@perennial/definitions/site-upgrade/allow';
-import { apply as applySite, initialState as beginSite } from '@perennial/definitions/site-upgrade/apply';
-import { refusalOf } from '@perennial/definitions/upgrade/allow';
-import { apply, initialState } from '@perennial/definitions/upgrade/apply';
+import { refusalOf as siteRefusalOf } from '@perennial/definitions/delivery/site-upgrade/allow';
+import {
+  apply as applySite,
+  initialState as beginSite,
+} from '@perennial/definitions/delivery/site-upgrade/apply';
+import { refusalOf } from '@perennial/definitions/delivery/upgrade/allow';
+import { apply, initialState } from '@perennial/definitions/delivery/upgrade/apply';
+import { upgradeRefusals } from '@perennial/domain/delivery/upgrade/run/refusals/rules';
+import type { UpgradeRecord } from '@perennial/domain/delivery/upgrade/run/rules';
+import { siteRefusals } from '@perennial/domain/delivery/upgrade/site/refusals/rules';
+import type { SiteUpgrade } from '@perennial/domain/delivery/upgrade/site/rules';
+import { siteTermsOf } from '@perennial/domain/delivery/upgrade/site/terms/rules';
 import { type DomainError, refusedBy } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { upgradeRefusals } from '@perennial/domain/upgrade/run/refusals/rules';
-import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import { siteRefusals } from '@perennial/domain/upgrade/site/refusals/rules';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import type { Message } from '@perennial/messages/message';
 import { parseWorkflowId } from '@perennial/temporal/ids';
 import type { UpgradeDeps } from '../api-deps.ts';

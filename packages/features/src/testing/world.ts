@@ -1,14 +1,14 @@
 /** Intake on a store of its own: two vendors, two customers of the first, and a key for everybody who matters. */
 
 import { randomBytes } from 'node:crypto';
+import type { AnyEnvelope } from '@perennial/domain/desk/ticket/commands/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import { type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { createIntake } from '@perennial/intake/app';
 import type { App, Check } from '@perennial/service-kit/app';
 import { createLogger } from '@perennial/service-kit/logger';
-import type { AuditGrantDraft } from '@perennial/store/audit-grant/port';
 import type { StoreOptions } from '@perennial/store/open';
+import type { AuditGrantDraft } from '@perennial/store/platform/audit-grant/port';
 import { checkResponses } from '@perennial/testkit/api/check-responses';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import type { IntakeDeps } from '../api-deps.ts';

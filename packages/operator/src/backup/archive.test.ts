@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { masterKeyId, masterKeyRing } from '@perennial/store/master-key/ring';
+import { masterKeyId, masterKeyRing } from '@perennial/store/platform/master-key/ring';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readArchive, writeArchive } from './archive.ts';
 

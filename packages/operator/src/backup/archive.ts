@@ -7,7 +7,7 @@ import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:cr
 import type { FileHandle } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { constants, zstdCompressSync, zstdDecompress } from 'node:zlib';
-import { type MasterKey, masterKeyId, ringOf } from '@perennial/store/master-key/ring';
+import { type MasterKey, masterKeyId, ringOf } from '@perennial/store/platform/master-key/ring';
 import { z } from 'zod';
 import { OperatorFailure } from '../failure.ts';
 import { bufferCollector } from './free-buffers.ts';

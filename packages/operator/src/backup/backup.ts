@@ -1,9 +1,9 @@
 import { createReadStream, existsSync } from 'node:fs';
 import { mkdir, open, rename, rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { type DumpResult, dumpStore } from '@perennial/store/backup/dump';
-import { recordBackup } from '@perennial/store/backup/last-backup';
-import { activeMasterKey } from '@perennial/store/backup/master-key';
+import { type DumpResult, dumpStore } from '@perennial/store/platform/backup/dump';
+import { recordBackup } from '@perennial/store/platform/backup/last-backup';
+import { activeMasterKey } from '@perennial/store/platform/backup/master-key';
 import { OperatorFailure } from '../failure.ts';
 import { type ArchiveWriter, type FileName, writeArchive } from './archive.ts';
 import {

@@ -10,7 +10,7 @@ import { settingsIn } from '@perennial/devstack/kept-settings';
 import { randomBase, wantedPorts } from '@perennial/devstack/ports';
 import { claim, holder, release } from '@perennial/devstack/process/claim';
 import { redact } from '@perennial/devstack/redact';
-import { type MasterKeyRing, parseMasterKey, ringOf } from '@perennial/store/master-key/ring';
+import { type MasterKeyRing, parseMasterKey, ringOf } from '@perennial/store/platform/master-key/ring';
 import { OperatorFailure } from '../failure.ts';
 import { environmentOf, type Located, locateTarget, type TargetOptions } from '../target.ts';
 

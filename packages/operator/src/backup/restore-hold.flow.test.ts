@@ -1,11 +1,11 @@
 /** A migration that a restore holds, with real workers and intake's own rule for confirming. */
 import { randomUUID } from 'node:crypto';
-import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
+import type { MigrationCommand } from '@perennial/domain/delivery/migration/run/commands/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
 import { sendUnlessHeld } from '@perennial/feature-kit/http/restore-hold';
 import { startRow } from '@perennial/intake/relay/start-row';
 import { contextOf, withClient } from '@perennial/store/core/bulk-client';
-import { holdRun } from '@perennial/store/flow/restore-hold';
+import { holdRun } from '@perennial/store/platform/flow/restore-hold';
 import { commandMigration } from '@perennial/temporal/command-migration';
 import { startMigration } from '@perennial/temporal/start-migration';
 import { aMigration } from '@perennial/testkit/flow/a-migration';

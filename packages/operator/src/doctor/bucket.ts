@@ -1,5 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
-import { parseMasterKey } from '@perennial/store/master-key/ring';
+import { parseMasterKey } from '@perennial/store/platform/master-key/ring';
 import { type Finding, failed, ok } from './finding.ts';
 import { withStore } from './store.ts';
 

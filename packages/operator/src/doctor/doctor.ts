@@ -2,8 +2,8 @@
 
 import { temporalOf } from '@perennial/devstack/env';
 import { redact } from '@perennial/devstack/redact';
-import { serverFreeBytes } from '@perennial/store/local/free-space';
-import { serverHost } from '@perennial/store/local/server-host';
+import { serverFreeBytes } from '@perennial/store/platform/local/free-space';
+import { serverHost } from '@perennial/store/platform/local/server-host';
 import { environmentOf, locateTarget, type TargetOptions } from '../target.ts';
 import { checkBucket } from './bucket.ts';
 import { checkDisk, freeBytesAt } from './disk.ts';

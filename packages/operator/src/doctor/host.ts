@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { release } from 'node:os';
 import { openPrinter } from '@perennial/report-layout/page/printer';
-import type { ServerHost } from '@perennial/store/local/server-host';
+import type { ServerHost } from '@perennial/store/platform/local/server-host';
 import { type Finding, failed, messageOf, ok, warning } from './finding.ts';
 
 /** A restore keeps about 1,200 files open, and each connection is another. */

@@ -1,8 +1,8 @@
 /** Whether the installation runs as its operator believes. */
 import type { Environment } from '@perennial/devstack/env';
 import { changedSettings, keptSettings } from '@perennial/devstack/kept-settings';
-import { inspectAnchors } from '@perennial/store/audit/restored-tenants';
-import { parseMasterKey } from '@perennial/store/master-key/ring';
+import { inspectAnchors } from '@perennial/store/platform/audit/restored-tenants';
+import { parseMasterKey } from '@perennial/store/platform/master-key/ring';
 import { type Finding, failed, ok, unknown } from './finding.ts';
 
 export const checkSettings = (dir: string, env: Environment): Finding => {

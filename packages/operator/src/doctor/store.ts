@@ -2,9 +2,14 @@
 
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
-import { lastBackupAt } from '@perennial/store/backup/last-backup';
-import { holidayDataEnds } from '@perennial/store/holiday/data-end';
-import { type MasterKey, masterKeyId, parseMasterKey, ringOf } from '@perennial/store/master-key/ring';
+import { holidayDataEnds } from '@perennial/store/contracts/holiday/data-end';
+import { lastBackupAt } from '@perennial/store/platform/backup/last-backup';
+import {
+  type MasterKey,
+  masterKeyId,
+  parseMasterKey,
+  ringOf,
+} from '@perennial/store/platform/master-key/ring';
 import { inspectMasterKey, inspectStore } from '@perennial/store/set-up/inspect';
 import { StoreNotUsable } from '@perennial/store/set-up/not-usable';
 import { type Finding, failed, failedWith, ok, warning } from './finding.ts';

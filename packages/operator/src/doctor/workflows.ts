@@ -1,6 +1,6 @@
-import { stallText } from '@perennial/features/recovery/stall-text';
+import { stallText } from '@perennial/features/customers/recovery/stall-text';
 import type { Store } from '@perennial/features/store';
-import { maxReported } from '@perennial/store/watchdog/port';
+import { maxReported } from '@perennial/store/platform/watchdog/port';
 import { type Finding, failed, ok, warning } from './finding.ts';
 
 const maxListed = 5;

@@ -15,8 +15,13 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { masterKeyFile } from '@perennial/devstack/master-key';
-import { nextKeyFile, readKeyFiles } from '@perennial/store/master-key/file';
-import { distinctKeys, isSameKey, type MasterKeyRing, masterKeyId } from '@perennial/store/master-key/ring';
+import { nextKeyFile, readKeyFiles } from '@perennial/store/platform/master-key/file';
+import {
+  distinctKeys,
+  isSameKey,
+  type MasterKeyRing,
+  masterKeyId,
+} from '@perennial/store/platform/master-key/ring';
 import type { Installation } from '../backup/installation.ts';
 
 const retiredFolder = (dir: string): string => join(dir, 'retired-master-keys');

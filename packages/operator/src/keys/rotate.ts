@@ -1,7 +1,11 @@
 /** `perennial rotate-keys`. A data folder gets a new master key; any other installation brings it in PERENNIAL_MASTER_KEY. */
 
 import { masterKeyFile } from '@perennial/devstack/master-key';
-import { type KeyKind, type KeyRotation, rotateStoreKeys } from '@perennial/store/master-key/rotate-keys';
+import {
+  type KeyKind,
+  type KeyRotation,
+  rotateStoreKeys,
+} from '@perennial/store/platform/master-key/rotate-keys';
 import {
   failedAs,
   findInstallation,

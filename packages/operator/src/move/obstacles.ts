@@ -1,7 +1,7 @@
 /** Work that would not survive a move to an empty Temporal. */
-import { genericJobWorkflow, jobKinds } from '@perennial/domain/background/rules';
+import { genericJobWorkflow, jobKinds } from '@perennial/domain/platform/background/rules';
 import { contextOf, withClient } from '@perennial/store/core/bulk-client';
-import { watchdogRepository } from '@perennial/store/watchdog/repository';
+import { watchdogRepository } from '@perennial/store/platform/watchdog/repository';
 import type { Temporal } from '@perennial/temporal/connect';
 
 /** These keep all their state in the store, and each of their steps can be repeated. */

@@ -25,7 +25,7 @@ const assetPatterns = [
   '{packages,services,workflows}/*/src/**/*.{css,csv,html,py,sh,sql,txt,yaml}',
   'packages/cli/examples/*',
   'packages/client/src/api.d.ts',
-  'packages/domain/src/inbound/urgency/weights.json',
+  'packages/domain/src/desk/inbound/urgency/weights.json',
   // Intake strips their types when it serves them.
   'services/intake/src/pages/browser/*.ts',
 ];

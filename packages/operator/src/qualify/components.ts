@@ -1,7 +1,7 @@
 /** The versions of what an installation consists of. */
 import { release, type } from 'node:os';
 import { redact } from '@perennial/devstack/redact';
-import { serverVersion } from '@perennial/store/local/server-host';
+import { serverVersion } from '@perennial/store/platform/local/server-host';
 import { taskQueues } from '@perennial/temporal/task-queues';
 import { workflowBuilds } from '@perennial/temporal/workers';
 import type { Client } from '@temporalio/client';

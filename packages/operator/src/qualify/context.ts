@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { ApiError, type Client, createClient } from '@perennial/client/client';
 import type { Store } from '@perennial/features/store';
-import type { MasterKey } from '@perennial/store/master-key/ring';
+import type { MasterKey } from '@perennial/store/platform/master-key/ring';
 import type { BackupResult } from '../backup/backup.ts';
 import type { Report } from '../doctor/doctor.ts';
 import type { CheckName, Component, Observe } from './protocol.ts';

@@ -1,9 +1,9 @@
 import { amountText } from '@perennial/messages/format/money';
 import { formatInstant } from '@perennial/messages/format/time';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
-import { qualifyMessages } from '@perennial/messages/qualify';
+import { qualifyMessages } from '@perennial/messages/platform/qualify';
+import { validationMessages } from '@perennial/messages/quality/validation';
 import type { Locale } from '@perennial/messages/translate';
-import { validationMessages } from '@perennial/messages/validation';
 import type { Cell, PrintedDocument, Rich } from '@perennial/report-layout/page/model';
 import {
   resultCell,

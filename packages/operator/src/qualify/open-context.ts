@@ -2,7 +2,7 @@ import { mkdtemp, rename, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { temporalOf } from '@perennial/devstack/env';
 import { openStore } from '@perennial/features/open-store';
-import { ringOf } from '@perennial/store/master-key/ring';
+import { ringOf } from '@perennial/store/platform/master-key/ring';
 import { Client, Connection } from '@temporalio/client';
 import { type BackupResult, writeBackup } from '../backup/backup.ts';
 import { findInstallation, type RunOptions } from '../backup/installation.ts';

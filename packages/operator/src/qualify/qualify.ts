@@ -5,7 +5,7 @@ import { hostname, userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
 import { rootOf } from '@perennial/devstack/here';
 import { chinaTime } from '@perennial/service-kit/to-response';
-import { tenantsIn } from '@perennial/store/local/tenants';
+import { tenantsIn } from '@perennial/store/platform/local/tenants';
 import { storeFormat } from '@perennial/store/set-up/format';
 import { inspectMasterKey, inspectStore } from '@perennial/store/set-up/inspect';
 import { messageOf } from '../doctor/finding.ts';

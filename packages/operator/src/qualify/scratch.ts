@@ -2,13 +2,19 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import type { Body, Client, Result } from '@perennial/client/client';
 import { type Ask, enrol, nextCode } from '@perennial/devstack/demo/login';
-import { requiredCourse } from '@perennial/domain/access/training';
-import { dayMs } from '@perennial/domain/calendar/dates';
-import { contractRow } from '@perennial/domain/contract/schema';
-import { customerRow, groupRow, moduleRow, personRow, siteRow } from '@perennial/domain/register/schema';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import { contractRow } from '@perennial/domain/contracts/contract/schema';
+import {
+  customerRow,
+  groupRow,
+  moduleRow,
+  personRow,
+  siteRow,
+} from '@perennial/domain/customers/register/schema';
+import { impacts, requiredLevels, urgencies } from '@perennial/domain/desk/ticket/rules';
+import { requiredCourse } from '@perennial/domain/platform/access/training';
+import { scratchPrefix } from '@perennial/domain/platform/vendor/scratch';
 import { isCustomerRole, type Role } from '@perennial/domain/scope/rules';
-import { impacts, requiredLevels, urgencies } from '@perennial/domain/ticket/rules';
-import { scratchPrefix } from '@perennial/domain/vendor/scratch';
 import { operatorScope } from '../vendor/with-store.ts';
 import { type Context, clientOf } from './context.ts';
 

@@ -1,6 +1,6 @@
+import { type Finding, type Reconciled, reconcile } from '@perennial/features/customers/recovery/reconcile';
 import { openStore } from '@perennial/features/open-store';
-import { type Finding, type Reconciled, reconcile } from '@perennial/features/recovery/reconcile';
-import { sharedAnchors } from '@perennial/store/audit/shared-anchors';
+import { sharedAnchors } from '@perennial/store/platform/audit/shared-anchors';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { Client, Connection } from '@temporalio/client';
 import { failedAs } from '../backup/installation.ts';

@@ -1,7 +1,7 @@
 /** The store and Temporal after one of them was put back, with real workers. */
 
 import { randomUUID } from 'node:crypto';
-import { snapshot } from '@perennial/store/audit/testing/snapshot';
+import { snapshot } from '@perennial/store/platform/audit/testing/snapshot';
 import { commandMigration } from '@perennial/temporal/command-migration';
 import { highestStarted } from '@perennial/temporal/highest-started';
 import { startMigration } from '@perennial/temporal/start-migration';

@@ -1,9 +1,9 @@
 /** Stalled tickets and approvals, with real workers. The watchdog's clock advances ten seconds with each pass. */
-import { wakeUpDelay } from '@perennial/activities/ticket/wake-up-delay';
-import { personRow } from '@perennial/domain/register/schema';
-import { inboxItems } from '@perennial/features/inbox/queries/items';
-import { watchdogOf } from '@perennial/features/recovery/watchdog/watchdog';
-import { ticketCommander } from '@perennial/features/ticket/actions/commander';
+import { wakeUpDelay } from '@perennial/activities/desk/ticket/wake-up-delay';
+import { personRow } from '@perennial/domain/customers/register/schema';
+import { inboxItems } from '@perennial/features/customers/inbox/queries/items';
+import { watchdogOf } from '@perennial/features/customers/recovery/watchdog/watchdog';
+import { ticketCommander } from '@perennial/features/desk/ticket/actions/commander';
 import { createLogger } from '@perennial/service-kit/logger';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { inspectWorkflow } from '@perennial/temporal/inspect';

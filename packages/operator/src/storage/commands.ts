@@ -1,7 +1,7 @@
 /** `perennial storage`: where the attachments of all vendors are kept. */
 
 import { houseTenant } from '@perennial/domain/scope/rules';
-import type { AttachmentStorage } from '@perennial/store/attachment/storage';
+import type { AttachmentStorage } from '@perennial/store/platform/attachment/storage';
 import type {
   BucketSettings,
   Cleaned,
@@ -10,7 +10,7 @@ import type {
   Progress,
   StorageKind,
   StorageStatus,
-} from '@perennial/store/attachment/storage-port';
+} from '@perennial/store/platform/attachment/storage-port';
 import { z } from 'zod';
 import type { RunOptions } from '../backup/installation.ts';
 import { damagedLines } from '../backup/report.ts';

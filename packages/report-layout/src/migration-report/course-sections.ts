@@ -1,6 +1,6 @@
 /** How it went: cut-over, tickets, phases, and what people did. */
 
-import type { MigrationReport, ReportCutover } from '@perennial/domain/migration/report/rules';
+import type { MigrationReport, ReportCutover } from '@perennial/domain/delivery/migration/report/rules';
 import type { Block, Cell, Section } from '../page/model.ts';
 import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';

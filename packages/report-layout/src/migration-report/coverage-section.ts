@@ -1,5 +1,5 @@
-import type { Caveats } from '@perennial/domain/migration/coverage/rules';
-import type { MigrationReport } from '@perennial/domain/migration/report/rules';
+import type { Caveats } from '@perennial/domain/delivery/migration/coverage/rules';
+import type { MigrationReport } from '@perennial/domain/delivery/migration/report/rules';
 import { evidenceIn } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Block, Cell, Section } from '../page/model.ts';

@@ -1,6 +1,6 @@
 /** A plan's expressions and rules in words, for readers who do not know its syntax. */
 
-import type { Condition, Expression, Rule } from '@perennial/domain/migration/plan/rules';
+import type { Condition, Expression, Rule } from '@perennial/domain/delivery/migration/plan/rules';
 import type { Formatter } from './format.ts';
 
 export const quoted = (text: string | null): string => (text === null ? 'NULL' : JSON.stringify(text));

@@ -1,5 +1,5 @@
-import type { MigrationReport } from '@perennial/domain/migration/report/rules';
-import { cleanUpText } from '@perennial/messages/abort';
+import type { MigrationReport } from '@perennial/domain/delivery/migration/report/rules';
+import { cleanUpText } from '@perennial/messages/delivery/abort';
 import { defaultTimeZone, zoneName } from '@perennial/messages/format/zone';
 import type { Locale } from '@perennial/messages/translate';
 import type { Cell, Letterhead, PrintedDocument, Section } from '../page/model.ts';

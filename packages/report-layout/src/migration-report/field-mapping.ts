@@ -1,10 +1,10 @@
 /** A plan's field mapping as the sheets of a workbook, for the customer to review. */
 
-import { listedBecause } from '@perennial/domain/migration/back/listed';
-import { tablesWritten } from '@perennial/domain/migration/check/reads';
-import { allExpressions } from '@perennial/domain/migration/expression/lookup';
-import type { ColumnPlan, Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
-import type { TableFields } from '@perennial/domain/migration/report/rules';
+import { listedBecause } from '@perennial/domain/delivery/migration/back/listed';
+import { tablesWritten } from '@perennial/domain/delivery/migration/check/reads';
+import { allExpressions } from '@perennial/domain/delivery/migration/expression/lookup';
+import type { ColumnPlan, Plan, TablePlan } from '@perennial/domain/delivery/migration/plan/rules';
+import type { TableFields } from '@perennial/domain/delivery/migration/report/rules';
 import { expressionText, quoted, rulesText } from './describe-expression.ts';
 import type { Formatter } from './format.ts';
 

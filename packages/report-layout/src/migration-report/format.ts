@@ -1,10 +1,10 @@
 /** Formats the values of a migration report in one language. Times are in the zone named on its first page. */
 
+import { migrationReportMessages } from '@perennial/messages/delivery/migration-report';
 import { formatDuration, timeUnits } from '@perennial/messages/format/duration';
 import { secondText } from '@perennial/messages/format/time';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
-import { migrationReportMessages } from '@perennial/messages/migration-report';
 import type { Locale } from '@perennial/messages/translate';
 import type { NameOf, Rich, Tone } from '../page/model.ts';
 

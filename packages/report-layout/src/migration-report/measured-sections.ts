@@ -1,6 +1,6 @@
 /** What the databases said: accounts, verdicts, and the rows that were held back. */
 
-import type { MigrationReport, ReportCheck } from '@perennial/domain/migration/report/rules';
+import type { MigrationReport, ReportCheck } from '@perennial/domain/delivery/migration/report/rules';
 import { evidenceIn } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';

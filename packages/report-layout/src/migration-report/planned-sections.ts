@@ -1,6 +1,6 @@
 /** What was wanted, by which mapping, and what trying it out has shown. */
 
-import type { MigrationReport, ReportRequirement } from '@perennial/domain/migration/report/rules';
+import type { MigrationReport, ReportRequirement } from '@perennial/domain/delivery/migration/report/rules';
 import type { Cell, Section } from '../page/model.ts';
 import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';

@@ -1,5 +1,5 @@
 /** What the source was found to hold before anything was loaded. */
-import type { MigrationReport, ProfiledColumn } from '@perennial/domain/migration/report/rules';
+import type { MigrationReport, ProfiledColumn } from '@perennial/domain/delivery/migration/report/rules';
 import type { Block, Cell, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 

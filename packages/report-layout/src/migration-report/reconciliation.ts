@@ -11,10 +11,10 @@ import type {
   MigrationReport,
   Reconciliation,
   ReportApproval,
-} from '@perennial/domain/migration/report/rules';
-import type { SignOffCaveat } from '@perennial/domain/migration/run/sign-off';
+} from '@perennial/domain/delivery/migration/report/rules';
+import type { SignOffCaveat } from '@perennial/domain/delivery/migration/run/sign-off';
+import { reconciliationMessages } from '@perennial/messages/delivery/reconciliation';
 import { defaultTimeZone, zoneName } from '@perennial/messages/format/zone';
-import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import type { Locale } from '@perennial/messages/translate';
 import type { Cell, Letterhead, PrintedDocument, Rich, Section } from '../page/model.ts';
 import { caveat, failure } from '../page/sections.ts';

@@ -1,6 +1,6 @@
 /** The files that a run read, and how its load differs from the one that it replaced. */
-import type { MigrationReport } from '@perennial/domain/migration/report/rules';
-import { reloadMessages, replacedCounts } from '@perennial/messages/reload';
+import type { MigrationReport } from '@perennial/domain/delivery/migration/report/rules';
+import { reloadMessages, replacedCounts } from '@perennial/messages/delivery/reload';
 import type { Cell, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 

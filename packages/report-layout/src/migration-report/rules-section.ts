@@ -1,6 +1,6 @@
 /** How many values were changed on their way, and how many only remarked on: what nobody sees in the rows themselves. */
 
-import type { MigrationReport } from '@perennial/domain/migration/report/rules';
+import type { MigrationReport } from '@perennial/domain/delivery/migration/report/rules';
 import type { Section } from '../page/model.ts';
 import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';

@@ -1,5 +1,5 @@
 import { exclusionReason } from '@perennial/compose/migration-statement';
-import type { MigrationReport } from '@perennial/domain/migration/report/rules';
+import type { MigrationReport } from '@perennial/domain/delivery/migration/report/rules';
 import type { Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 

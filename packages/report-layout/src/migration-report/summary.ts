@@ -1,9 +1,9 @@
 import { readerOf } from '@perennial/compose/reconciliation/reader';
 import { differencesIn, limitsIn } from '@perennial/compose/reconciliation/sentences';
-import type { MigrationReport } from '@perennial/domain/migration/report/rules';
-import { isEnded } from '@perennial/domain/ticket/rules';
+import type { MigrationReport } from '@perennial/domain/delivery/migration/report/rules';
+import { isEnded } from '@perennial/domain/desk/ticket/rules';
 import { evidenceIn } from '@perennial/messages/message';
-import { layoutMessages } from '@perennial/messages/report-layout';
+import { layoutMessages } from '@perennial/messages/platform/report-layout';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Answer } from '../page/model.ts';
 import { caveat, failure, type Lines, linesOr, summaryOf } from '../page/sections.ts';

@@ -1,7 +1,7 @@
 /** Business totals of the old and the new system, side by side. */
 
-import type { MigrationReport, TotalLine } from '@perennial/domain/migration/report/rules';
-import { groupedDigits, isZeroText } from '@perennial/domain/migration/value/amount';
+import type { MigrationReport, TotalLine } from '@perennial/domain/delivery/migration/report/rules';
+import { groupedDigits, isZeroText } from '@perennial/domain/delivery/migration/value/amount';
 import { evidenceIn } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Block, Cell, Section } from '../page/model.ts';

@@ -1,5 +1,5 @@
 /** The layout of every document: letterhead, summary, sections, appendix and proof. */
-import { layoutMessages } from '@perennial/messages/report-layout';
+import { layoutMessages } from '@perennial/messages/platform/report-layout';
 import { html } from 'hono/html';
 import { encode } from 'uqr';
 import { blockMarkup, factsList, inline } from './blocks.ts';

@@ -1,4 +1,4 @@
-import { aReport } from '@perennial/domain/migration/report/testing/a-run';
+import { aReport } from '@perennial/domain/delivery/migration/report/testing/a-run';
 import { awkwardTexts } from '@perennial/testkit/awkward-text';
 import { afterAll, expect, test } from 'vitest';
 import { migrationDocument } from '../migration-report/document.ts';

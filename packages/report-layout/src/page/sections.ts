@@ -1,5 +1,5 @@
 /** Builds the parts that every report has. */
-import { layoutMessages } from '@perennial/messages/report-layout';
+import { layoutMessages } from '@perennial/messages/platform/report-layout';
 import type { Locale } from '@perennial/messages/translate';
 import type { Answer, Block, Cell, Rich, Section, TableBlock } from './model.ts';
 

@@ -1,9 +1,9 @@
-import { type ReviewState, reviewStateOf } from '@perennial/domain/approval/quorum/rules';
-import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import { authentications } from '@perennial/domain/signature/rules';
+import { type ReviewState, reviewStateOf } from '@perennial/domain/platform/approval/quorum/rules';
+import type { ApprovalRecord } from '@perennial/domain/platform/approval/rules';
+import { authentications } from '@perennial/domain/platform/signature/rules';
 import { labelOrId } from '@perennial/messages/labels';
-import { layoutMessages } from '@perennial/messages/report-layout';
-import { withEmergencyMark, withPresetName } from '@perennial/messages/signers';
+import { layoutMessages } from '@perennial/messages/platform/report-layout';
+import { withEmergencyMark, withPresetName } from '@perennial/messages/platform/signers';
 import type { Locale } from '@perennial/messages/translate';
 import type { Cell, Section } from './model.ts';
 import { tableOr } from './sections.ts';

@@ -1,6 +1,6 @@
 import { requestIn, summaryFacts, titleIn } from '@perennial/compose/summary/read';
-import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import { summaryMessages } from '@perennial/messages/summary';
+import type { ApprovalRecord } from '@perennial/domain/platform/approval/rules';
+import { summaryMessages } from '@perennial/messages/platform/summary';
 import type { PrintedDocument, Section } from './model.ts';
 
 /** Appends what the signers read. `read` returns undefined for an approval that the reader may not see. */

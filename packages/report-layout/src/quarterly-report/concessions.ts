@@ -1,5 +1,5 @@
-import type { ConcessionFact } from '@perennial/domain/concession/rules';
-import { concessionMessages } from '@perennial/messages/concession';
+import type { ConcessionFact } from '@perennial/domain/contracts/concession/rules';
+import { concessionMessages } from '@perennial/messages/contracts/concession';
 import type { Block, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 

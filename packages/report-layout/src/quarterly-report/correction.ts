@@ -1,8 +1,8 @@
 import { differenceLines, noticeLines } from '@perennial/compose/correction';
-import { currencyOf } from '@perennial/domain/contract/currency';
-import type { Corrects, Standing } from '@perennial/domain/correction/rules';
-import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
-import { correctionMessages } from '@perennial/messages/correction';
+import { currencyOf } from '@perennial/domain/contracts/contract/currency';
+import type { QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
+import type { Corrects, Standing } from '@perennial/domain/customers/correction/rules';
+import { correctionMessages } from '@perennial/messages/customers/correction';
 import type { Block, PrintedDocument, Section } from '../page/model.ts';
 import { failure } from '../page/sections.ts';
 import type { Formatter } from './format.ts';

@@ -1,11 +1,11 @@
 import { reportedQuarter } from '@perennial/compose/quarterly-report/highlights';
 import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
-import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import { periodDates } from '@perennial/domain/attainment/period';
-import type { MetricId } from '@perennial/domain/metrics/rules';
-import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
-import type { Titles } from '@perennial/domain/work-done/rules';
-import { signerMessages } from '@perennial/messages/signers';
+import { periodDates } from '@perennial/domain/contracts/attainment/period';
+import type { MetricId } from '@perennial/domain/contracts/metrics/rules';
+import type { QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
+import type { Titles } from '@perennial/domain/contracts/work-done/rules';
+import type { ApprovalRecord } from '@perennial/domain/platform/approval/rules';
+import { signerMessages } from '@perennial/messages/platform/signers';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../page/model.ts';
 import { signaturesSection, signedItemOf } from '../page/signatures.ts';

@@ -1,5 +1,5 @@
-import type { Measured } from '@perennial/domain/metrics/trend';
-import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { Measured } from '@perennial/domain/contracts/metrics/trend';
+import type { QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
 
 /** The figures that a report compares its own with. */
 export type EarlierPeriod = {

@@ -1,7 +1,7 @@
 /** Where faults and tickets come from, the most frequent first. */
 
-import type { Share } from '@perennial/domain/metrics/rules';
-import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { Share } from '@perennial/domain/contracts/metrics/rules';
+import type { QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
 import type { Block, Section } from '../page/model.ts';
 import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';

@@ -1,8 +1,8 @@
 /** How next year's fee follows from the report, step by step: whoever argues about it sees which figure says what. */
 
 import { feeLines, feeSteps } from '@perennial/compose/quarterly-report/fee';
-import type { FeeAdjustment } from '@perennial/domain/fee/rules';
-import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { FeeAdjustment } from '@perennial/domain/billing/fee/rules';
+import type { QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
 import type { Section } from '../page/model.ts';
 import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';

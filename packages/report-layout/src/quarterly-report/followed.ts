@@ -1,7 +1,7 @@
 /** What is done about the figures, and who has looked at how they came about. */
 
-import { markKinds } from '@perennial/domain/oversight/rules';
-import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
+import { markKinds } from '@perennial/domain/platform/oversight/rules';
 import type { Cell, Section } from '../page/model.ts';
 import { emptyText, tableOr } from '../page/sections.ts';
 import type { Formatter } from './format.ts';

@@ -2,18 +2,18 @@
 
 import { periodText } from '@perennial/compose/period';
 import { attainmentText, noneText } from '@perennial/compose/unmeasured';
-import { percentText } from '@perennial/domain/metrics/percent';
-import type { MetricUnit, Words } from '@perennial/domain/metrics/rules';
-import type { Unmeasured } from '@perennial/domain/opening/rules';
-import type { QuarterNames } from '@perennial/domain/quarterly-report/rules';
+import { percentText } from '@perennial/domain/contracts/metrics/percent';
+import type { MetricUnit, Words } from '@perennial/domain/contracts/metrics/rules';
+import type { Unmeasured } from '@perennial/domain/contracts/opening/rules';
+import type { QuarterNames } from '@perennial/domain/contracts/quarterly-report/rules';
+import { quarterlyMessages } from '@perennial/messages/contracts/quarterly-report';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { amountText } from '@perennial/messages/format/money';
 import { listText, localTitle, type Titled } from '@perennial/messages/format/name';
 import { minuteText } from '@perennial/messages/format/time';
 import { zoneName } from '@perennial/messages/format/zone';
 import { labelOrId } from '@perennial/messages/labels';
-import { quarterlyMessages } from '@perennial/messages/quarterly-report';
-import { layoutMessages } from '@perennial/messages/report-layout';
+import { layoutMessages } from '@perennial/messages/platform/report-layout';
 import type { Locale } from '@perennial/messages/translate';
 
 /** `names`: as the registers had them when the report was made. */

@@ -1,13 +1,13 @@
 /** The figures of the dictionary, and the dictionary itself. */
 
 import { ticketFigureText } from '@perennial/compose/coverage';
-import { isEntered } from '@perennial/domain/contract/entered';
-import { metrics } from '@perennial/domain/metrics/dictionary';
-import { metricIds } from '@perennial/domain/metrics/rules';
-import { arrows, trendOf } from '@perennial/domain/metrics/trend';
-import { informativeFigures } from '@perennial/domain/quarterly-report/measured';
-import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
-import { highlightMessages } from '@perennial/messages/highlights';
+import { isEntered } from '@perennial/domain/contracts/contract/entered';
+import { metrics } from '@perennial/domain/contracts/metrics/dictionary';
+import { metricIds } from '@perennial/domain/contracts/metrics/rules';
+import { arrows, trendOf } from '@perennial/domain/contracts/metrics/trend';
+import { informativeFigures } from '@perennial/domain/contracts/quarterly-report/measured';
+import type { Figure, QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
+import { highlightMessages } from '@perennial/messages/contracts/highlights';
 import type { Block, Cell, Section } from '../page/model.ts';
 import type { EarlierPeriod } from './earlier.ts';
 import type { Formatter } from './format.ts';

@@ -1,6 +1,6 @@
 /** What was promised, and what became of it. */
-import { levelsWithNothingDue } from '@perennial/domain/attainment/idle-levels';
-import { keptBy, type QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { levelsWithNothingDue } from '@perennial/domain/contracts/attainment/idle-levels';
+import { keptBy, type QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
 import type { Block, Section } from '../page/model.ts';
 import { tableOr } from '../page/sections.ts';
 import type { Formatter } from './format.ts';

@@ -1,11 +1,11 @@
 /** What the fee covers, what was used of it, and what that is worth. */
 
-import { hourMs } from '@perennial/domain/calendar/dates';
-import { currencyOf } from '@perennial/domain/contract/currency';
-import { percentOf } from '@perennial/domain/metrics/percent';
-import type { DrawFact, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { hourMs } from '@perennial/domain/contracts/calendar/dates';
+import { currencyOf } from '@perennial/domain/contracts/contract/currency';
+import { percentOf } from '@perennial/domain/contracts/metrics/percent';
+import type { DrawFact, QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
+import { openingMessages } from '@perennial/messages/contracts/opening';
 import { timeUnits } from '@perennial/messages/format/duration';
-import { openingMessages } from '@perennial/messages/opening';
 import type { Cell, Section } from '../page/model.ts';
 import { tableOr } from '../page/sections.ts';
 import type { Formatter } from './format.ts';

@@ -8,12 +8,12 @@ import {
   reportedQuarter,
 } from '@perennial/compose/quarterly-report/highlights';
 import { noneText } from '@perennial/compose/unmeasured';
-import { currencyOf } from '@perennial/domain/contract/currency';
-import { isEntered } from '@perennial/domain/contract/entered';
-import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
-import type { Titles } from '@perennial/domain/work-done/rules';
-import { highlightMessages } from '@perennial/messages/highlights';
+import { currencyOf } from '@perennial/domain/contracts/contract/currency';
+import { isEntered } from '@perennial/domain/contracts/contract/entered';
+import type { Figure, QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
+import type { Titles } from '@perennial/domain/contracts/work-done/rules';
+import { unknownPlace } from '@perennial/domain/desk/ticket/context/rules';
+import { highlightMessages } from '@perennial/messages/contracts/highlights';
 import type { Answer, BarsFigure } from '../page/model.ts';
 import { failure, summaryOf } from '../page/sections.ts';
 import type { Formatter } from './format.ts';

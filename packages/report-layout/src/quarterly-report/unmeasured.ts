@@ -1,6 +1,6 @@
 import { unlistedLines } from '@perennial/compose/unmeasured';
-import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
-import { openingMessages } from '@perennial/messages/opening';
+import type { QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
+import { openingMessages } from '@perennial/messages/contracts/opening';
 import type { Block, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 

@@ -1,4 +1,4 @@
-import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { contractTermsMessages } from '@perennial/messages/contracts/contract-terms';
 import type { Block, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 

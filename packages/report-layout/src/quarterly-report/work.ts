@@ -6,12 +6,12 @@ import {
   ticketCounts,
   workTable,
 } from '@perennial/compose/quarterly-report/highlights';
-import { isEntered } from '@perennial/domain/contract/entered';
-import { metrics } from '@perennial/domain/metrics/dictionary';
-import type { MetricId } from '@perennial/domain/metrics/rules';
-import { isRepresentative } from '@perennial/domain/quarterly-report/measured';
-import type { Titles } from '@perennial/domain/work-done/rules';
-import { highlightMessages } from '@perennial/messages/highlights';
+import { isEntered } from '@perennial/domain/contracts/contract/entered';
+import { metrics } from '@perennial/domain/contracts/metrics/dictionary';
+import type { MetricId } from '@perennial/domain/contracts/metrics/rules';
+import { isRepresentative } from '@perennial/domain/contracts/quarterly-report/measured';
+import type { Titles } from '@perennial/domain/contracts/work-done/rules';
+import { highlightMessages } from '@perennial/messages/contracts/highlights';
 import type { PrintedDocument, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 

@@ -1,7 +1,7 @@
-import { isEventful } from '@perennial/domain/upgrade/report/attempts';
-import type { ReportedSite } from '@perennial/domain/upgrade/report/report';
-import { deliveryMessages } from '@perennial/messages/delivery';
-import { explain } from '@perennial/messages/explain';
+import { isEventful } from '@perennial/domain/delivery/upgrade/report/attempts';
+import type { ReportedSite } from '@perennial/domain/delivery/upgrade/report/report';
+import { explain } from '@perennial/messages/delivery/explain';
+import { deliveryMessages } from '@perennial/messages/delivery/pages';
 import { fromField } from '@perennial/messages/plain';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Cell, Section } from '../page/model.ts';

@@ -1,5 +1,5 @@
-import { longestDowntimeMs } from '@perennial/domain/upgrade/report/attempts';
-import type { UpgradeReport } from '@perennial/domain/upgrade/report/report';
+import { longestDowntimeMs } from '@perennial/domain/delivery/upgrade/report/attempts';
+import type { UpgradeReport } from '@perennial/domain/delivery/upgrade/report/report';
 import { defaultTimeZone, zoneName } from '@perennial/messages/format/zone';
 import type { Locale } from '@perennial/messages/translate';
 import type { Letterhead, PrintedDocument } from '../page/model.ts';

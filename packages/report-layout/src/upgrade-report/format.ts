@@ -1,6 +1,6 @@
-import { layoutMessages } from '@perennial/messages/report-layout';
+import { upgradeReportMessages } from '@perennial/messages/delivery/upgrade-report';
+import { layoutMessages } from '@perennial/messages/platform/report-layout';
 import type { Locale } from '@perennial/messages/translate';
-import { upgradeReportMessages } from '@perennial/messages/upgrade-report';
 import { formatter } from '../migration-report/format.ts';
 import type { NameOf } from '../page/model.ts';
 

@@ -1,5 +1,5 @@
-import type { ReportedSite } from '@perennial/domain/upgrade/report/report';
-import { manualStepMessages } from '@perennial/messages/manual-step';
+import type { ReportedSite } from '@perennial/domain/delivery/upgrade/report/report';
+import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
 import { evidenceIn } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Section } from '../page/model.ts';

@@ -1,6 +1,6 @@
-import type { UpgradeReport } from '@perennial/domain/upgrade/report/report';
-import { manualStepMessages } from '@perennial/messages/manual-step';
-import { layoutMessages } from '@perennial/messages/report-layout';
+import type { UpgradeReport } from '@perennial/domain/delivery/upgrade/report/report';
+import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
+import { layoutMessages } from '@perennial/messages/platform/report-layout';
 import type { Answer } from '../page/model.ts';
 import { caveat, failure, linesOr, summaryOf } from '../page/sections.ts';
 import type { UpgradeFormatter } from './format.ts';

@@ -1,6 +1,7 @@
 /** The layout of a validation record: a site's revalidation pack, or the qualification of Perennial itself. */
+
+import { validationMessages } from '@perennial/messages/quality/validation';
 import type { Locale } from '@perennial/messages/translate';
-import { validationMessages } from '@perennial/messages/validation';
 import type { Block, Cell, Column, Rich, Section, TableBlock } from '../page/model.ts';
 import { caveat, tableOr } from '../page/sections.ts';
 

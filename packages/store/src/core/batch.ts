@@ -3,9 +3,9 @@
  * A batch starts after all of its calls were made, so a shared read is never staler than a separate one.
  */
 
-import { withTraceparent } from '@perennial/domain/trace/context';
+import { withTraceparent } from '@perennial/domain/platform/trace/context';
 import pLimit from 'p-limit';
-import { withoutReferenceData } from '../reference/unit.ts';
+import { withoutReferenceData } from '../platform/reference/unit.ts';
 import { isConflict } from './transaction.ts';
 
 type Waiting<In, Out> = { item: In; resolve: (out: Out) => void; reject: (e: unknown) => void };

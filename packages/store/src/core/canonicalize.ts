@@ -1,1 +1,1 @@
-export { canonicalize } from '@perennial/domain/signature/canonicalize';
+export { canonicalize } from '@perennial/domain/platform/signature/canonicalize';

@@ -1,10 +1,10 @@
 /** Every collection, typed by its row. */
 
-import { perRecordType } from '@perennial/domain/record/layout';
+import { perRecordType } from '@perennial/domain/platform/record/layout';
 import type { mongo } from 'mongoose';
-import { monitorCollections } from '../availability/row.ts';
-import type { RecordRow } from '../record/row.ts';
-import { versioned } from '../reference/version.ts';
+import type { RecordRow } from '../platform/record/row.ts';
+import { versioned } from '../platform/reference/version.ts';
+import { monitorCollections } from '../prevention/availability/row.ts';
 
 import type { Rows } from './rows.ts';
 

@@ -1,5 +1,5 @@
-import type { NumberGuard } from '../number/guard.ts';
-import type { LocalRelay } from '../start/port.ts';
+import type { NumberGuard } from '../platform/number/guard.ts';
+import type { LocalRelay } from '../platform/start/port.ts';
 import type { Collections } from './collections.ts';
 import type { Transact } from './transaction.ts';
 

@@ -1,7 +1,7 @@
 /** Large files that arrive and are stored in parts of equal size, under `{key}/{offset}`. */
 import { createHash } from 'node:crypto';
+import { artefactLimits } from '@perennial/domain/delivery/release/rules';
 import { invalidField } from '@perennial/domain/errors';
-import { artefactLimits } from '@perennial/domain/release/rules';
 import { msg } from '@perennial/messages/message';
 import type { StoreContext } from './context.ts';
 

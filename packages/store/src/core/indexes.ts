@@ -1,9 +1,9 @@
 /** The indexes of each collection. */
 
-import { perRecordType } from '@perennial/domain/record/layout';
-import { withdrawalActor } from '@perennial/domain/ticket-import/rules';
+import { withdrawalActor } from '@perennial/domain/desk/ticket-import/rules';
+import { perRecordType } from '@perennial/domain/platform/record/layout';
 import type { mongo } from 'mongoose';
-import { indexesOf } from '../record/row.ts';
+import { indexesOf } from '../platform/record/row.ts';
 import { hasCode } from './bulk-client.ts';
 import type { Rows } from './rows.ts';
 

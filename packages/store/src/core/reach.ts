@@ -1,5 +1,5 @@
 /** Query filters that limit reads to a scope's records, and to an auditor's period. */
-import { type Action, type Owner, reachOf } from '@perennial/domain/access/policy';
+import { type Action, type Owner, reachOf } from '@perennial/domain/platform/access/policy';
 import type { Scope } from '@perennial/domain/scope/rules';
 
 /**

@@ -1,42 +1,58 @@
 /** The row of every collection. Rows are written by exact `_id`; the tenant leads every index. */
 
-import type { AuditEvent, PersonalValue, TicketEvent } from '@perennial/domain/audit/rules';
-import type { Calendar, HolidaySetYear } from '@perennial/domain/calendar/rules';
-import type { CalendarFile } from '@perennial/domain/calendar/schema';
-import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
-import type { Counter } from '@perennial/domain/entitlement/rules';
-import type { LedgerEntry } from '@perennial/domain/ledger/schema';
-import type { UploadedFile } from '@perennial/domain/migration/upload/parts';
-import type { AccountChange } from '@perennial/domain/people/account-change';
-import type { Recalculation } from '@perennial/domain/recalculation/schema';
-import type { RecordCollection } from '@perennial/domain/record/layout';
-import type { Traced } from '@perennial/domain/trace/context';
-import type { AgentRow, AgentTaskRow } from '../agent/row.ts';
-import type { AlertRow } from '../alert/row.ts';
-import type { ApprovalRow } from '../approval/row.ts';
-import type { ArchiveIndexRow } from '../archive-index/row.ts';
-import type { ArticleRows } from '../article/row.ts';
-import type { Attachment } from '../attachment/port.ts';
-import type { LogRow, SealKeyRow, TileRow } from '../audit/seal-row.ts';
-import type { AuditGrantRow } from '../audit-grant/row.ts';
-import type { MonitorRows } from '../availability/row.ts';
-import type { CallRow } from '../call/row.ts';
-import type { ChangeRow } from '../change/row.ts';
-import type { ChangeNoticeRow } from '../change-notice/row.ts';
-import type { ChannelRow } from '../channel/row.ts';
-import type { ChatTurnRow } from '../chat/row.ts';
-import type { CheckSetRow } from '../check-set/row.ts';
-import type { CollectorOutputRow, CollectorRunRow } from '../collector/row.ts';
-import type { ConcessionRow } from '../concession/port.ts';
-import type { ContractVersion } from '../contract/port.ts';
-import type { BreachRow, CreditRow } from '../credit/stored.ts';
-import type { Delivery } from '../delivery/port.ts';
-import type { SendSlotRow } from '../delivery/send-slot-row.ts';
-import type { DiagnosisRow } from '../diagnosis/row.ts';
-import type { DriftRow } from '../drift/row.ts';
-import type { HoldingRow } from '../entitlement/holding-row.ts';
-import type { ErasureItemRow, ErasureRow } from '../erasure/row.ts';
-import type { PlanRow } from '../flow/plan-row.ts';
+import type { LedgerEntry } from '@perennial/domain/billing/ledger/schema';
+import type { Calendar, HolidaySetYear } from '@perennial/domain/contracts/calendar/rules';
+import type { CalendarFile } from '@perennial/domain/contracts/calendar/schema';
+import type { Contract, ContractDraft } from '@perennial/domain/contracts/contract/schema';
+import type { Counter } from '@perennial/domain/contracts/entitlement/rules';
+import type { Recalculation } from '@perennial/domain/contracts/recalculation/schema';
+import type { UploadedFile } from '@perennial/domain/delivery/migration/upload/parts';
+import type { AuditEvent, PersonalValue, TicketEvent } from '@perennial/domain/platform/audit/rules';
+import type { AccountChange } from '@perennial/domain/platform/people/account-change';
+import type { RecordCollection } from '@perennial/domain/platform/record/layout';
+import type { Traced } from '@perennial/domain/platform/trace/context';
+import type { ChangeNoticeRow } from '../contracts/change-notice/row.ts';
+import type { ConcessionRow } from '../contracts/concession/port.ts';
+import type { ContractVersion } from '../contracts/contract/port.ts';
+import type { BreachRow, CreditRow } from '../contracts/credit/stored.ts';
+import type { HoldingRow } from '../contracts/entitlement/holding-row.ts';
+import type { OpeningRow } from '../contracts/opening/port.ts';
+import type { QuarterlyRow } from '../contracts/quarterly-report/row.ts';
+import type { AgentRow, AgentTaskRow } from '../delivery/agent/row.ts';
+import type { ChangeRow } from '../delivery/change/row.ts';
+import type { DriftRow } from '../delivery/drift/row.ts';
+import type { MigrationRow } from '../delivery/migration/row.ts';
+import type { IssueRow } from '../delivery/migration-issue/row.ts';
+import type { JobRow } from '../delivery/migration-job/row.ts';
+import type { MeasuredRow, ReportRow } from '../delivery/migration-report/row.ts';
+import type { ArtefactUpload } from '../delivery/release/port.ts';
+import type { ReleaseRow } from '../delivery/release/row.ts';
+import type { SiteSurveyRow } from '../delivery/site/survey-port.ts';
+import type {
+  InvariantRowsRow,
+  SiteClaimRow,
+  SiteEvidenceRow,
+  SiteUpgradeRow,
+} from '../delivery/site-upgrade/row.ts';
+import type { UpgradeRow, UpgradeWarningsRow } from '../delivery/upgrade/row.ts';
+import type { AlertRow } from '../desk/alert/row.ts';
+import type { ArticleRows } from '../desk/article/row.ts';
+import type { CallRow } from '../desk/call/row.ts';
+import type { ChannelRow } from '../desk/channel/row.ts';
+import type { ChatTurnRow } from '../desk/chat/row.ts';
+import type { InboundRow, SenderLinkRow } from '../desk/inbound/row.ts';
+import type { PagingRow } from '../desk/paging/row.ts';
+import type { ReplyDraftRow } from '../desk/reply-draft/row.ts';
+import type { TicketRow } from '../desk/ticket/row.ts';
+import type { ImportedTicketRow } from '../desk/ticket-import/port.ts';
+import type { KfChatRow, KfSyncRow } from '../desk/wecom/row.ts';
+import type { ApprovalRow } from '../platform/approval/row.ts';
+import type { ArchiveIndexRow } from '../platform/archive-index/row.ts';
+import type { Attachment } from '../platform/attachment/port.ts';
+import type { LogRow, SealKeyRow, TileRow } from '../platform/audit/seal-row.ts';
+import type { AuditGrantRow } from '../platform/audit-grant/row.ts';
+import type { ErasureItemRow, ErasureRow } from '../platform/erasure/row.ts';
+import type { PlanRow } from '../platform/flow/plan-row.ts';
 import type {
   CeremonyRow,
   ExternalIdentityRow,
@@ -48,36 +64,25 @@ import type {
   SessionRow,
   TrainingRow,
   UsedAnswerRow,
-} from '../identity/rows.ts';
-import type { InboundRow, SenderLinkRow } from '../inbound/row.ts';
-import type { ProtectionJobRow, QueuedJobRow } from '../job/row.ts';
-import type { ApiKey } from '../key/port.ts';
-import type { KeyHolderRow, MasterKeyState } from '../master-key/row.ts';
-import type { MigrationRow } from '../migration/row.ts';
-import type { IssueRow } from '../migration-issue/row.ts';
-import type { JobRow } from '../migration-job/row.ts';
-import type { MeasuredRow, ReportRow } from '../migration-report/row.ts';
-import type { OpeningRow } from '../opening/port.ts';
-import type { OversightRow } from '../oversight/row.ts';
-import type { PagingRow } from '../paging/row.ts';
-import type { QuarterlyRow } from '../quarterly-report/row.ts';
-import type { RecordRow } from '../record/row.ts';
-import type { VersionRow } from '../reference/version.ts';
-import type { ArtefactUpload } from '../release/port.ts';
-import type { ReleaseRow } from '../release/row.ts';
-import type { ReplyDraftRow } from '../reply-draft/row.ts';
-import type { RunItemRow, RunRow } from '../run/row.ts';
-import type { SearchArticleRow, SearchIndexRow, SearchSegmentRow } from '../search/row.ts';
-import type { SecurityEventRow } from '../security-event/row.ts';
-import type { ChallengeRow, SignatureRow } from '../signature/row.ts';
-import type { SiteSurveyRow } from '../site/survey-port.ts';
-import type { InvariantRowsRow, SiteClaimRow, SiteEvidenceRow, SiteUpgradeRow } from '../site-upgrade/row.ts';
-import type { TicketRow } from '../ticket/row.ts';
-import type { ImportedTicketRow } from '../ticket-import/port.ts';
-import type { UpgradeRow, UpgradeWarningsRow } from '../upgrade/row.ts';
-import type { StallRow, SuspectRow } from '../watchdog/port.ts';
-import type { SealedSecret } from '../webhook/row.ts';
-import type { KfChatRow, KfSyncRow } from '../wecom/row.ts';
+} from '../platform/identity/rows.ts';
+import type { ProtectionJobRow, QueuedJobRow } from '../platform/job/row.ts';
+import type { ApiKey } from '../platform/key/port.ts';
+import type { KeyHolderRow, MasterKeyState } from '../platform/master-key/row.ts';
+import type { Delivery } from '../platform/notification/port.ts';
+import type { SendSlotRow } from '../platform/notification/send-slot-row.ts';
+import type { OversightRow } from '../platform/oversight/row.ts';
+import type { RecordRow } from '../platform/record/row.ts';
+import type { VersionRow } from '../platform/reference/version.ts';
+import type { RunItemRow, RunRow } from '../platform/run/row.ts';
+import type { SearchArticleRow, SearchIndexRow, SearchSegmentRow } from '../platform/search/row.ts';
+import type { SecurityEventRow } from '../platform/security-event/row.ts';
+import type { ChallengeRow, SignatureRow } from '../platform/signature/row.ts';
+import type { StallRow, SuspectRow } from '../platform/watchdog/port.ts';
+import type { SealedSecret } from '../platform/webhook/row.ts';
+import type { MonitorRows } from '../prevention/availability/row.ts';
+import type { CheckSetRow } from '../prevention/check-set/row.ts';
+import type { CollectorOutputRow, CollectorRunRow } from '../prevention/collector/row.ts';
+import type { DiagnosisRow } from '../prevention/diagnosis/row.ts';
 
 export type Queued = Traced & {
   state: 'queued' | 'parked';

@@ -2,8 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { backOffMs } from '@perennial/domain/time/back-off';
 import { MongoServerError } from 'mongodb';
 import type { mongo } from 'mongoose';
-import { forgetVersions } from '../reference/unit.ts';
-import { renewVersions } from '../reference/version.ts';
+import { forgetVersions } from '../platform/reference/unit.ts';
+import { renewVersions } from '../platform/reference/version.ts';
 import { CommitUnknown, hasLabel, isOutage } from './outage.ts';
 
 export type Session = mongo.ClientSession;

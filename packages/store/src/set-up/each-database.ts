@@ -1,12 +1,12 @@
 /** Format 11: a product's migration runs for each database unless it names `$PERENNIAL_DATABASES`, so `eachDatabase` goes. */
 
-import { textHash } from '@perennial/domain/hash/text';
 import { editYaml, readYaml } from '@perennial/domain/input/yaml/edit';
+import { textHash } from '@perennial/domain/platform/hash/text';
+import { canonicalText } from '@perennial/domain/platform/signature/canonicalize';
 import { vendorOf } from '@perennial/domain/scope/rules';
-import { canonicalText } from '@perennial/domain/signature/canonicalize';
-import { appendAudit } from '../audit/append.ts';
-import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
+import { appendAudit } from '../platform/audit/append.ts';
+import { entryOf } from '../platform/audit/entry.ts';
 
 type WithSetting = { commands: { migrate: { run: unknown; eachDatabase?: boolean } } };
 

@@ -1,16 +1,16 @@
 /** The steps from any earlier format to format 11. Each can be repeated. */
 
-import { idleMs } from '@perennial/domain/people/sign-in';
-import { perRecordType } from '@perennial/domain/record/layout';
-import { firstDeadline } from '@perennial/domain/ticket/open';
+import { firstDeadline } from '@perennial/domain/desk/ticket/open';
+import { idleMs } from '@perennial/domain/platform/people/sign-in';
+import { perRecordType } from '@perennial/domain/platform/record/layout';
+import { withdrawStaffOnly } from '../contracts/credit/withdraw-staff-only.ts';
 import type { StoreContext } from '../core/context.ts';
 import { dropIndexIfPresent } from '../core/indexes.ts';
-import { withdrawStaffOnly } from '../credit/withdraw-staff-only.ts';
-import { markErasuresByText, renewPseudonyms } from '../erasure/format-11.ts';
-import { backfillKeyCreators } from '../key/backfill-creators.ts';
-import { noticeJobs } from '../notice/row.ts';
-import { completeTickets } from '../ticket/complete-records.ts';
-import { listPlanSecrets } from '../upgrade/list-plan-secrets.ts';
+import { listPlanSecrets } from '../delivery/upgrade/list-plan-secrets.ts';
+import { completeTickets } from '../desk/ticket/complete-records.ts';
+import { markErasuresByText, renewPseudonyms } from '../platform/erasure/format-11.ts';
+import { backfillKeyCreators } from '../platform/key/backfill-creators.ts';
+import { noticeJobs } from '../platform/notice/row.ts';
 import { dropEachDatabase } from './each-database.ts';
 import { keepFormerDefaults } from './former-defaults.ts';
 

@@ -1,12 +1,12 @@
 /** The version of the stored data's shape, and how a store gets to the current one. */
 
-import { archiveIndexMark, ensureArchiveIndex } from '../archive-index/rewrite.ts';
 import { withClient } from '../core/bulk-client.ts';
 import type { StoreContext } from '../core/context.ts';
 import { ensureCollections } from '../core/indexes.ts';
-import { restartSweeps } from '../erasure/restart-sweeps.ts';
-import { linkOriginals } from '../inbound/link-originals.ts';
-import { backfillJobs } from '../job/backfill.ts';
+import { linkOriginals } from '../desk/inbound/link-originals.ts';
+import { archiveIndexMark, ensureArchiveIndex } from '../platform/archive-index/rewrite.ts';
+import { restartSweeps } from '../platform/erasure/restart-sweeps.ts';
+import { backfillJobs } from '../platform/job/backfill.ts';
 import { mergeQueues } from './merge-queues.ts';
 import { StoreNotUsable } from './not-usable.ts';
 import { readStoreInfo } from './store-info.ts';
@@ -56,7 +56,7 @@ export const setUp = async (uri: string, context: StoreContext): Promise<void> =
   await ensureArchiveIndex(context);
   if (format < 7) {
     // Loaded only here: its calendars and schemas would slow down the start of every backup.
-    const { recountAll } = await import('../recalculation/recount.ts');
+    const { recountAll } = await import('../contracts/recalculation/recount.ts');
     await recountAll(context);
     await restartSweeps(context);
     await linkOriginals(context);

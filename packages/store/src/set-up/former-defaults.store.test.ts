@@ -1,5 +1,5 @@
+import { registers } from '@perennial/domain/customers/register/schema';
 import { readYaml as parse, yamlOf as stringify } from '@perennial/domain/input/yaml/edit';
-import { registers } from '@perennial/domain/register/schema';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';

@@ -1,14 +1,14 @@
 /** Format 11: the schemas have the defaults of a new vendor, so older records get the values that they ran on. */
 
+import type { TicketRule } from '@perennial/domain/desk/ticket-rule/rules';
+import { settingsRow } from '@perennial/domain/platform/vendor/schema';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
-import type { TicketRule } from '@perennial/domain/ticket-rule/rules';
-import { settingsRow } from '@perennial/domain/vendor/schema';
-import { appendAudit } from '../audit/append.ts';
-import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
-import { changesOf } from '../register/changes-of.ts';
-import { settingsKey, settingsRegister } from '../vendor/row.ts';
-import { replaceSettings } from '../vendor/settings.ts';
+import { changesOf } from '../customers/register/changes-of.ts';
+import { appendAudit } from '../platform/audit/append.ts';
+import { entryOf } from '../platform/audit/entry.ts';
+import { settingsKey, settingsRegister } from '../platform/vendor/row.ts';
+import { replaceSettings } from '../platform/vendor/settings.ts';
 
 const formerSettings = {
   mailEveryStep: true,

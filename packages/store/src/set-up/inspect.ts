@@ -1,7 +1,8 @@
 /** The checks of a starting service, without the repairs that it makes. Nothing here writes. */
-import { isRestoreUnfinished } from '../backup/swap.ts';
+
 import { contextOf, withClient } from '../core/bulk-client.ts';
-import { type MasterKey, ringOf } from '../master-key/ring.ts';
+import { isRestoreUnfinished } from '../platform/backup/swap.ts';
+import { type MasterKey, ringOf } from '../platform/master-key/ring.ts';
 import { checkedFormat, checkMasterKey } from './check.ts';
 import { storeFormat } from './format.ts';
 import { StoreNotUsable } from './not-usable.ts';

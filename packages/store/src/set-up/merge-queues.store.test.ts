@@ -5,8 +5,8 @@ import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { MongoClient } from 'mongodb';
 import { expect, onTestFinished, test } from 'vitest';
 import { collectionNames } from '../core/indexes.ts';
-import { rowOf } from '../ticket/row.ts';
-import { eventRowOf } from '../ticket/write-events.ts';
+import { rowOf } from '../desk/ticket/row.ts';
+import { eventRowOf } from '../desk/ticket/write-events.ts';
 
 test('the rows that wait in the queues of format 10 are each carried out once', async () => {
   const uri = freshDatabase();

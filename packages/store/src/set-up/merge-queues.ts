@@ -2,7 +2,7 @@
 import type { mongo } from 'mongoose';
 import { hasCode } from '../core/bulk-client.ts';
 import { collectionNames } from '../core/indexes.ts';
-import { defaultPriority } from '../job/row.ts';
+import { defaultPriority } from '../platform/job/row.ts';
 
 const asJob = (kind: string): mongo.Document[] => [
   { $set: { _id: { $concat: [`${kind}/`, '$_id'] }, kind, priority: defaultPriority } },

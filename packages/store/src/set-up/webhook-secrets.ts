@@ -1,7 +1,7 @@
 import type { StoreContext } from '../core/context.ts';
-import type { Wrapper } from '../secret/wrap.ts';
-import { atBoot, noteSecret } from '../webhook/note.ts';
-import { secretSealer } from '../webhook/sealed.ts';
+import type { Wrapper } from '../platform/secret/wrap.ts';
+import { atBoot, noteSecret } from '../platform/webhook/note.ts';
+import { secretSealer } from '../platform/webhook/sealed.ts';
 
 /**
  * Format 1 stored webhooks' secrets as plain text. `perennial setup` may lack the master key, so the first process

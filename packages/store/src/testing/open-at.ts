@@ -1,5 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { TicketRepository } from '../ticket/repository.ts';
+import type { TicketRepository } from '../desk/ticket/repository.ts';
 
 /** The numbers of a site's open tickets, newest first. */
 export const openAt = async (

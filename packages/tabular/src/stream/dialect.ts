@@ -1,5 +1,5 @@
 /** How a file's bytes are cut into records and fields. */
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
 import { byteOrderMark } from '../decode.ts';
 
 export type FileEncoding = Encoding | 'utf-16le';

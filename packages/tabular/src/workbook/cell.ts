@@ -1,6 +1,6 @@
 /** A cell as text: either the stored value at full precision, or what Excel displays. */
 
-import { dayMs } from '@perennial/domain/calendar/dates';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
 import { format, getFormatDateInfo, isValidFormat } from 'numfmt';
 
 export type Cell = {

@@ -1,5 +1,5 @@
 /** What a number format does to an amount: how it scales the number, and which unit and currency it shows. */
-import { memo } from '@perennial/domain/calendar/memo';
+import { memo } from '@perennial/domain/contracts/calendar/memo';
 import { splitCurrency } from '@perennial/domain/input/money';
 import { format, getFormatInfo } from 'numfmt';
 

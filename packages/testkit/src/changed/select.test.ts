@@ -13,12 +13,18 @@ const select = (changed, budgetMs = Number.POSITIVE_INFINITY) =>
 
 test.each([
   ['services/console/src/web/features/ticket/page.tsx', 'test/e2e/journeys/console-desk.test.ts'],
-  ['services/console/src/web/features/upgrade/page.tsx', 'test/e2e/journeys/console-delivery.test.ts'],
+  [
+    'services/console/src/web/features/delivery/upgrade/page.tsx',
+    'test/e2e/journeys/console-delivery.test.ts',
+  ],
   ['services/console/src/web/app/router.tsx', 'test/e2e/journeys/console-screens.test.ts'],
-  ['packages/store/src/ticket/flush.ts', 'packages/store/src/ticket/tickets.store.test.ts'],
-  ['packages/store/src/ticket/flush.ts', 'test/faults/ticket.test.ts'],
-  ['workflows/definitions/src/wave/workflow.ts', 'workflows/worker/src/upgrade.flow.test.ts'],
-  ['workflows/definitions/src/wave/workflow.ts', 'workflows/worker/src/replay/upgrades/replay.slow.test.ts'],
+  ['packages/store/src/desk/ticket/flush.ts', 'packages/store/src/desk/ticket/tickets.store.test.ts'],
+  ['packages/store/src/desk/ticket/flush.ts', 'test/faults/ticket.test.ts'],
+  ['workflows/definitions/src/delivery/wave/workflow.ts', 'workflows/worker/src/upgrade.flow.test.ts'],
+  [
+    'workflows/definitions/src/delivery/wave/workflow.ts',
+    'workflows/worker/src/replay/upgrades/replay.slow.test.ts',
+  ],
   ['test/e2e/console/forms.ts', 'test/e2e/journeys/console-desk.test.ts'],
   ['docs/operate/backup.md', 'packages/testkit/src/docs/links.test.ts'],
 ])('a change of %s runs %s', (changed, expected) => {
@@ -30,7 +36,7 @@ test('a page of the manual starts no server', () => {
 });
 
 test('the closest tests get the time, and the others are named', () => {
-  const changed = 'packages/store/src/ticket/flush.ts';
+  const changed = 'packages/store/src/desk/ticket/flush.ts';
   const { chosen, leftOut } = select(changed, 2_000);
   expect(pathsOf(chosen)).toEqual([expect.stringContaining('/store/'), expect.stringContaining('/store/')]);
   expect([...chosen, ...leftOut]).toEqual(select(changed).chosen);
@@ -42,7 +48,7 @@ test('a changed test runs however long it takes', () => {
 
 test('a file without a chosen test is reported', () => {
   expect(select('LICENSE').untested).toEqual(['LICENSE']);
-  expect(select('packages/store/src/ticket/flush.ts', 1).untested).toHaveLength(1);
+  expect(select('packages/store/src/desk/ticket/flush.ts', 1).untested).toHaveLength(1);
 });
 
 test.each(Object.values(layerTests).flat())('%s names a test', (pattern) => {

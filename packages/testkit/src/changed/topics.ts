@@ -26,7 +26,7 @@ export const layerTests: Record<string, string[]> = {
   '{docs/**,*.md}': [
     'packages/testkit/src/docs/*',
     'packages/operator/src/settings/*',
-    'services/console/src/web/features/manual/*',
+    'services/console/src/web/features/platform/manual/*',
   ],
   'workflows/README.md': ['workflows/definitions/src/readme.test.ts', 'packages/testkit/src/docs/*'],
   'deploy/**': ['packages/operator/src/deploy/*'],

@@ -1,6 +1,6 @@
 /** What every inbound adapter guarantees, together with the port behind it. */
 import { randomUUID } from 'node:crypto';
-import type { InboundChannel } from '@perennial/domain/inbound/rules';
+import type { InboundChannel } from '@perennial/domain/desk/inbound/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import { describe, expect, test } from 'vitest';

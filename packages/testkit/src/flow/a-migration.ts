@@ -1,8 +1,8 @@
 /** A small plan and the run that is opened for it. */
-import { planHash } from '@perennial/domain/migration/plan/hash';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
-import { type Opening, openRun } from '@perennial/domain/migration/run/open';
-import { aPlan as smallPlan } from '@perennial/domain/migration/testing/a-migration';
+import { planHash } from '@perennial/domain/delivery/migration/plan/hash';
+import type { Plan } from '@perennial/domain/delivery/migration/plan/rules';
+import { type Opening, openRun } from '@perennial/domain/delivery/migration/run/open';
+import { aPlan as smallPlan } from '@perennial/domain/delivery/migration/testing/a-migration';
 
 /** That of the domain's tests, for `legacy()` and `fresh()` there. Two open runs cannot share a target, so each name has its own. */
 export const aPlan = (over: Partial<Plan> = {}): Plan => ({

@@ -1,11 +1,11 @@
 /** A ticket as intake would open it, under small terms that tests may replace. */
-import type { CalendarLookup } from '@perennial/domain/calendar/hours';
-import type { ContractTerms } from '@perennial/domain/contract/rules';
-import { firstClocks } from '@perennial/domain/sla/first-clocks';
-import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
-import { openRecord } from '@perennial/domain/ticket/open';
-import type { TicketContext, TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { Level, TicketType } from '@perennial/domain/ticket/rules';
+import type { CalendarLookup } from '@perennial/domain/contracts/calendar/hours';
+import type { ContractTerms } from '@perennial/domain/contracts/contract/rules';
+import { firstClocks } from '@perennial/domain/contracts/sla/first-clocks';
+import type { ClockPolicy } from '@perennial/domain/contracts/sla/policy/rules';
+import { openRecord } from '@perennial/domain/desk/ticket/open';
+import type { TicketContext, TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import type { Level, TicketType } from '@perennial/domain/desk/ticket/rules';
 import { freshName } from '../stack/fresh.ts';
 
 const hour = 3_600_000;

@@ -1,7 +1,7 @@
-import { missingOf } from '@perennial/domain/approval/quorum/rules';
-import type { ApprovalPolicy, ApprovalRecord } from '@perennial/domain/approval/rules';
-import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
-import type { Summary } from '@perennial/domain/signature/rules';
+import { missingOf } from '@perennial/domain/platform/approval/quorum/rules';
+import type { ApprovalPolicy, ApprovalRecord } from '@perennial/domain/platform/approval/rules';
+import { type SummaryParts, summarize } from '@perennial/domain/platform/approval/summary';
+import type { Summary } from '@perennial/domain/platform/signature/rules';
 
 export const aPolicy = (over: Partial<ApprovalPolicy> = {}): ApprovalPolicy => ({
   id: 'two-of-three',

@@ -1,8 +1,8 @@
 /** A small plan of an upgrade and the run that is opened for it. */
-import { planHash } from '@perennial/domain/upgrade/plan/hash';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { openUpgrade, type UpgradeOpening } from '@perennial/domain/upgrade/run/open';
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { planHash } from '@perennial/domain/delivery/upgrade/plan/hash';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
+import { openUpgrade, type UpgradeOpening } from '@perennial/domain/delivery/upgrade/run/open';
+import { aPlan } from '@perennial/domain/delivery/upgrade/testing/a-plan';
 
 export type OpenedUpgrade = ReturnType<typeof openUpgrade> & {
   plan: { hash: string; plan: UpgradePlan; text: string };

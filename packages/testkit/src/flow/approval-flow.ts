@@ -1,12 +1,12 @@
 /** Stands in for approvals' workflows: the real reducer and the real verification, written to the store. */
-import { verifySignature } from '@perennial/activities/approval/verify-signature';
-import { isApplied, refusalOfCommand } from '@perennial/definitions/approval/allow';
-import { apply, begin } from '@perennial/definitions/approval/apply';
-import type { ApprovalCommand, SignatureGiven } from '@perennial/definitions/approval/contract';
-import type { ReducerEvent, WorkflowState } from '@perennial/definitions/approval/state';
-import { refusalOfSignature } from '@perennial/domain/approval/quorum/rules';
-import { type Refusal, refusals } from '@perennial/domain/approval/rules';
+import { verifySignature } from '@perennial/activities/platform/approval/verify-signature';
+import { isApplied, refusalOfCommand } from '@perennial/definitions/platform/approval/allow';
+import { apply, begin } from '@perennial/definitions/platform/approval/apply';
+import type { ApprovalCommand, SignatureGiven } from '@perennial/definitions/platform/approval/contract';
+import type { ReducerEvent, WorkflowState } from '@perennial/definitions/platform/approval/state';
 import { refusedBy } from '@perennial/domain/errors';
+import { refusalOfSignature } from '@perennial/domain/platform/approval/quorum/rules';
+import { type Refusal, refusals } from '@perennial/domain/platform/approval/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import { parseWorkflowId } from '@perennial/temporal/ids';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
+import type { AnyEnvelope, CommandBodies } from '@perennial/domain/desk/ticket/commands/rules';
+import type { CommandName } from '@perennial/domain/desk/ticket/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
-import type { AnyEnvelope, CommandBodies } from '@perennial/domain/ticket/commands/rules';
-import type { CommandName } from '@perennial/domain/ticket/rules';
 
 export const agent: Actor = { id: 'li-wei', kind: 'person', role: 'agent' };
 export const lead: Actor = { id: 'chen-jie', kind: 'person', role: 'lead' };

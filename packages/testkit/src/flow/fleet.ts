@@ -1,9 +1,9 @@
 /** Sites of Acme that can be upgraded, the staging site it is rehearsed at, and people who may sign for it. */
-import { type RegisterName, registers } from '@perennial/domain/register/schema';
-import { aRelease } from '@perennial/domain/release/testing/a-release';
+import { type RegisterName, registers } from '@perennial/domain/customers/register/schema';
+import { aRelease } from '@perennial/domain/delivery/release/testing/a-release';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
+import { aPlan } from '@perennial/domain/delivery/upgrade/testing/a-plan';
 import type { Role, Scope } from '@perennial/domain/scope/rules';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import type { Store } from '@perennial/features/store';
 
 const day = 86_400_000;

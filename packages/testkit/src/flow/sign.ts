@@ -1,9 +1,9 @@
 /** Makes signatures the way intake does once a person is proven: a challenge is written down, then used up. */
 import { randomUUID } from 'node:crypto';
-import type { ApprovalRecord, Refusal } from '@perennial/domain/approval/rules';
+import type { ApprovalRecord, Refusal } from '@perennial/domain/platform/approval/rules';
+import { manifestHash } from '@perennial/domain/platform/signature/hash';
+import { challengeTtlMs, type Manifest, type Signature } from '@perennial/domain/platform/signature/rules';
 import { isCustomerRole, type Role, type Scope } from '@perennial/domain/scope/rules';
-import { manifestHash } from '@perennial/domain/signature/hash';
-import { challengeTtlMs, type Manifest, type Signature } from '@perennial/domain/signature/rules';
 import type { Store } from '@perennial/features/store';
 
 export type Signing = {

@@ -1,8 +1,8 @@
 /** The modules' plain data, copied into `domain` so that no package of the platform has to import a module. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { RecordType } from '@perennial/domain/record/define';
-import type { RecordLayout } from '@perennial/domain/record/layout';
+import type { RecordType } from '@perennial/domain/platform/record/define';
+import type { RecordLayout } from '@perennial/domain/platform/record/layout';
 import type { FeatureMeta } from '@perennial/feature-kit/define';
 import { featuresFolder, featuresWith } from './registries.ts';
 

@@ -26,16 +26,16 @@ const signatureRequest = 'packages/feature-kit/src/gate/request.ts';
 
 /** These need the stored rows, such as for names. The roles in those rows may have expired. */
 const peopleListings = [
-  'packages/features/src/annual-review/queries/compose.ts',
-  'packages/features/src/article/api/findings.ts',
-  'packages/features/src/customer/queries/overview.ts',
-  'packages/features/src/people/api/overview.ts',
-  'packages/features/src/regulation/api/add.ts',
-  'packages/features/src/ticket-import/actions/directory.ts',
-  'packages/features/src/training/queries/facts.ts',
-  'packages/store/src/delivery/contact-rows.ts',
-  'packages/store/src/quarterly-report/facts.ts',
-  'packages/store/src/site/inventory.ts',
+  'packages/features/src/customers/annual-review/queries/compose.ts',
+  'packages/features/src/desk/article/api/findings.ts',
+  'packages/features/src/customers/customer/queries/overview.ts',
+  'packages/features/src/platform/people/api/overview.ts',
+  'packages/features/src/quality/regulation/api/add.ts',
+  'packages/features/src/desk/ticket-import/actions/directory.ts',
+  'packages/features/src/quality/training/queries/facts.ts',
+  'packages/store/src/platform/notification/contact-rows.ts',
+  'packages/store/src/contracts/quarterly-report/facts.ts',
+  'packages/store/src/delivery/site/inventory.ts',
   'packages/store/src/vendor-display.ts',
 ];
 
@@ -200,7 +200,10 @@ export const checkFile = (
     complain('reads process.env', 'settings are read in a file named env.ts and passed on');
   if (module.spreadsLiteral) complain('spreads an object or array literal', 'list its items directly');
   if (module.listsPeople && !isTest(path) && !peopleListings.includes(path))
-    complain('lists the register of people', 'call findRecipients of @perennial/store/delivery/recipients');
+    complain(
+      'lists the register of people',
+      'call findRecipients of @perennial/store/platform/notification/recipients',
+    );
   if (!isTest(path)) for (const { what, rule } of retiredUses(path, source)) complain(what, rule);
   checkBaseline(path, module, complain);
   checkRules(path, module, complain);

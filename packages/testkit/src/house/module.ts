@@ -2,7 +2,7 @@
 import { parseAst } from 'rolldown/parseAst';
 
 export type Import = {
-  /** As written, e.g. `@perennial/domain/sla/rules` or `./state.ts`. */
+  /** As written, e.g. `@perennial/domain/contracts/sla/rules` or `./state.ts`. */
   from: string;
   /** Erased at run time: `import type`. A declaration with inline `type` names only is not. */
   typeOnly: boolean;

@@ -36,7 +36,7 @@ const retiredWays: RetiredWay[] = [
       /^packages\/store\/src\/site\/context\.ts$/,
       /^packages\/features\/src\/(contract-year\/queries\/reads|monitor\/queries\/repository)\.ts$/,
     ],
-    rule: 'limit a query of tickets to its reader with @perennial/store/ticket/readers',
+    rule: 'limit a query of tickets to its reader with @perennial/store/desk/ticket/readers',
   },
   {
     pattern: /\b(c|Response)\.json\(/,
@@ -100,7 +100,7 @@ const retiredWays: RetiredWay[] = [
       // Its result is part of a site's stored fingerprint.
       /^packages\/connectors\/src\/upgrade\/data\/mysql-objects\.ts$/,
     ],
-    rule: 'read SQL with lexSql or tokensOf of @perennial/domain/sql',
+    rule: 'read SQL with lexSql or tokensOf of @perennial/domain/platform/sql',
   },
   {
     pattern: /\b(useInfiniteQuery|infiniteQueryOptions|infiniteQueryKey)\b/,

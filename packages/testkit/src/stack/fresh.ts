@@ -1,7 +1,7 @@
 /** What a test file takes from the shared stack: nothing another file could see. */
 import { randomBytes } from 'node:crypto';
 import { environment } from '@perennial/devstack/env';
-import { dropDatabase, emptyDatabase } from '@perennial/store/local/testing/scratch';
+import { dropDatabase, emptyDatabase } from '@perennial/store/platform/local/testing/scratch';
 import { inject } from 'vitest';
 import type {} from './global-setup.ts';
 

@@ -9,7 +9,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { accepts } from '@perennial/devstack/daemons/probe';
 import { randomBase } from '@perennial/devstack/ports';
 import { ensureProgram } from '@perennial/devstack/programs';
-import type { BucketSettings } from '@perennial/store/attachment/storage-port';
+import type { BucketSettings } from '@perennial/store/platform/attachment/storage-port';
 
 export type TestS3 = {
   settings: BucketSettings;

@@ -6,7 +6,7 @@ import { checkSuites } from './check.ts';
 import { readLists } from './lists.ts';
 import { findTestFiles } from './test-files.ts';
 
-const quickFlow = 'packages/features/src/survey/api.flow.test.ts';
+const quickFlow = 'packages/features/src/quality/survey/api.flow.test.ts';
 const longFlow = 'packages/features/src/survey/long.flow.test.ts';
 
 /** The problems of a valid checkout, after `changes` are written to it. */

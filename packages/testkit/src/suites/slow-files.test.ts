@@ -4,7 +4,7 @@ import { slowFilesOf } from './slow-files.ts';
 const seconds = {
   'packages/store/src/a.store.test.ts': 31,
   'packages/store/src/b.store.test.ts': 30,
-  'packages/features/src/survey/api.flow.test.ts': 40,
+  'packages/features/src/quality/survey/api.flow.test.ts': 40,
   'packages/features/src/survey/long.flow.test.ts': 60,
   'packages/features/src/survey/rules.test.ts': 1,
   'packages/operator/src/pack/bundle.slow.test.ts': 2,

@@ -2,7 +2,7 @@
  * What the contract of targets has done at a site; everything leaves its trace in the site's folder. `PERENNIAL_TRY` is a number of
  * each site's own, so that its processes are known among others'.
  */
-import type { Step, UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import type { Step, UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
 
 const step = (id: string, run: string, over: Partial<Step> = {}): Step => ({
   id,

@@ -10,8 +10,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { OrderRefused } from '@perennial/connectors/upgrade/errors';
 import type { Order, UpgradeTarget } from '@perennial/connectors/upgrade/ports';
-import { planHash } from '@perennial/domain/upgrade/plan/hash';
-import type { Step, UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { planHash } from '@perennial/domain/delivery/upgrade/plan/hash';
+import type { Step, UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
 import { describe, expect, type TestContext, test, vi } from 'vitest';
 import { type ContractStep, contractPlan, mostMs, questions, steps } from './contract-plan.ts';
 

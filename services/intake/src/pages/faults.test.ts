@@ -1,5 +1,5 @@
-import { refusals } from '@perennial/domain/approval/rules';
-import { passkeyFaults } from '@perennial/domain/people/passkey';
+import { refusals } from '@perennial/domain/platform/approval/rules';
+import { passkeyFaults } from '@perennial/domain/platform/people/passkey';
 import { expect, test } from 'vitest';
 import { explain } from './browser/faults.ts';
 import { messages } from './browser/messages.ts';

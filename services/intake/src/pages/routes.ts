@@ -1,6 +1,6 @@
 /** Pages that need no console: signing in, what a mailed link leads to, and signing an approval. */
 
-import type { AuthRoutes } from '@perennial/features/identity/api/routes/auth-routes';
+import type { AuthRoutes } from '@perennial/features/platform/identity/api/routes/auth-routes';
 import { locales } from '@perennial/messages/translate';
 import { localeOf } from '@perennial/service-kit/language';
 import { declareRoute } from '@perennial/service-kit/may-declare';

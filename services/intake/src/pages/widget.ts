@@ -1,14 +1,19 @@
 /** The chat that an ERP embeds: its script, its frame, and the frame's requests. None of them uses a cookie. */
 
-import type { OpenChannel } from '@perennial/domain/channel/schema';
+import type { OpenChannel } from '@perennial/domain/desk/channel/schema';
 import { notFound } from '@perennial/domain/errors';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { Routes } from '@perennial/features/api-deps';
-import type { Chat } from '@perennial/features/chat/actions/chat';
-import { chatView, postMessage } from '@perennial/features/chat/api/view';
-import { sessionGate } from '@perennial/features/chat/api/widget-key';
-import { pictureLimits, pictureReceiver } from '@perennial/features/chat/api/widget-pictures';
-import { badToken, readSession, readToken, signSession } from '@perennial/features/chat/api/widget-token';
+import type { Chat } from '@perennial/features/desk/chat/actions/chat';
+import { chatView, postMessage } from '@perennial/features/desk/chat/api/view';
+import { sessionGate } from '@perennial/features/desk/chat/api/widget-key';
+import { pictureLimits, pictureReceiver } from '@perennial/features/desk/chat/api/widget-pictures';
+import {
+  badToken,
+  readSession,
+  readToken,
+  signSession,
+} from '@perennial/features/desk/chat/api/widget-token';
 import { msg } from '@perennial/messages/message';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { localeOf } from '@perennial/service-kit/language';

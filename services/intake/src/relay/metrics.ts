@@ -1,6 +1,6 @@
 /** How the promised workflow starts stand: an old one means that Temporal is away, a parked one needs a person. */
 import { createGauge, type Metrics } from '@perennial/service-kit/metrics';
-import type { StartOutbox } from '@perennial/store/start/repository';
+import type { StartOutbox } from '@perennial/store/platform/start/repository';
 
 /** Counting ends here: whoever has this many parked rows need not know how many more. */
 const countedAtMost = 1_000;

@@ -1,6 +1,6 @@
 import { createLogger } from '@perennial/service-kit/logger';
-import type { StartRow } from '@perennial/store/start/port';
-import type { StartOutbox } from '@perennial/store/start/repository';
+import type { StartRow } from '@perennial/store/platform/start/port';
+import type { StartOutbox } from '@perennial/store/platform/start/repository';
 import { expect, test } from 'vitest';
 import { type RelayDeps, relayOnce, runRelay } from './relay.ts';
 

@@ -1,13 +1,13 @@
 /** Starts and wakes the workflows of the queued jobs, whatever happens to this process. The worker does their work. */
 
-import type { Job, JobKind } from '@perennial/domain/background/rules';
+import type { Job, JobKind } from '@perennial/domain/platform/background/rules';
 import { backOffMs } from '@perennial/domain/time/back-off';
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { inSpan, workflowIdAttribute } from '@perennial/service-kit/tracing';
-import type { DueJob } from '@perennial/store/job/repository';
 import type { PlatformStore } from '@perennial/store/open';
-import type { StartRow } from '@perennial/store/start/port';
+import type { DueJob } from '@perennial/store/platform/job/repository';
+import type { StartRow } from '@perennial/store/platform/start/port';
 
 export type RelayDeps = {
   store: Pick<PlatformStore, 'jobs' | 'starts' | 'queues'>;

@@ -1,10 +1,10 @@
-import type { QuarterlyReportInput } from '@perennial/definitions/quarterly-report/contract';
-import type { TicketInput } from '@perennial/definitions/ticket/contract';
-import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
-import { nearestDueAt } from '@perennial/domain/ticket/scheduling/rules';
-import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import type { StartRow } from '@perennial/store/start/port';
+import type { QuarterlyReportInput } from '@perennial/definitions/contracts/quarterly-report/contract';
+import type { TicketInput } from '@perennial/definitions/desk/ticket/contract';
+import type { MigrationRecord } from '@perennial/domain/delivery/migration/run/rules';
+import type { UpgradeRecord } from '@perennial/domain/delivery/upgrade/run/rules';
+import { nearestDueAt } from '@perennial/domain/desk/ticket/scheduling/rules';
+import type { ApprovalRecord } from '@perennial/domain/platform/approval/rules';
+import type { StartRow } from '@perennial/store/platform/start/port';
 import type { DisplayOf } from '@perennial/store/vendor-display';
 import type { Temporal } from '@perennial/temporal/connect';
 import { isGone } from '@perennial/temporal/failures';

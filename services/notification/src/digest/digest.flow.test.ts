@@ -1,10 +1,10 @@
 /** A lead's digest, from the store to the mail: once a day, for whoever is on duty, with the log's newest checkpoint. */
 import { randomBytes } from 'node:crypto';
 import type { Message } from '@perennial/channels/port';
-import { printCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
-import { personRow } from '@perennial/domain/register/schema';
+import { personRow } from '@perennial/domain/customers/register/schema';
+import { printCheckpoint } from '@perennial/domain/platform/audit/printed-checkpoint';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { queueDigests } from '@perennial/features/digest/actions/queue-digests';
+import { queueDigests } from '@perennial/features/desk/digest/actions/queue-digests';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { createLogger } from '@perennial/service-kit/logger';

@@ -1,5 +1,9 @@
-import { notify } from '@perennial/store/delivery/notify';
-import { bookkeepers, changeRecipients, staffOrLeads } from '@perennial/store/delivery/recipients';
+import { notify } from '@perennial/store/platform/notification/notify';
+import {
+  bookkeepers,
+  changeRecipients,
+  staffOrLeads,
+} from '@perennial/store/platform/notification/recipients';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { afterAll, expect, test } from 'vitest';
 import { openMailDesk } from '../testing/mail-desk.ts';

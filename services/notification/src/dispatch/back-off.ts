@@ -1,4 +1,4 @@
-import type { NoticeChannel } from '@perennial/domain/notice/rules';
+import type { NoticeChannel } from '@perennial/domain/platform/notice/rules';
 import { backOffMs } from '@perennial/domain/time/back-off';
 
 /** A delivery with a fallback moves on to it when its channel has failed for this long. */

@@ -4,8 +4,8 @@ import type { Store } from '@perennial/features/store';
 import {
   type AdministratorStore,
   notifyAdministrators,
-} from '@perennial/store/delivery/notify-administrators';
-import type { Delivery } from '@perennial/store/delivery/port';
+} from '@perennial/store/platform/notification/notify-administrators';
+import type { Delivery } from '@perennial/store/platform/notification/port';
 
 export type DisableStore = AdministratorStore & Pick<Store, 'webhooks'>;
 

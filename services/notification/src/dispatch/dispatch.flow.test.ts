@@ -2,7 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { type Channel, DeliveryFailed, type Message } from '@perennial/channels/port';
-import type { TicketEvent } from '@perennial/domain/audit/rules';
+import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';

@@ -1,12 +1,12 @@
 /** Messages to people who have been erased, and about them. */
-import { dayMs } from '@perennial/domain/calendar/dates';
-import { erasedText, pseudonyms } from '@perennial/domain/erasure/rules';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import { erasedText, pseudonyms } from '@perennial/domain/platform/erasure/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
-import { notify } from '@perennial/store/delivery/notify';
-import type { Delivery } from '@perennial/store/delivery/port';
-import { assigneeOrLeads } from '@perennial/store/delivery/recipients';
+import { notify } from '@perennial/store/platform/notification/notify';
+import type { Delivery } from '@perennial/store/platform/notification/port';
+import { assigneeOrLeads } from '@perennial/store/platform/notification/recipients';
 
 export type ErasedStore = Pick<Store, 'erasures' | 'tickets' | 'registers' | 'deliveries'>;
 

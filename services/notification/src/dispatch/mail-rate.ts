@@ -1,5 +1,5 @@
-import { waitForSlot } from '@perennial/domain/notice/limits';
-import type { Delivery } from '@perennial/store/delivery/port';
+import { waitForSlot } from '@perennial/domain/platform/notice/limits';
+import type { Delivery } from '@perennial/store/platform/notification/port';
 
 /** Counts the delivery and returns 0, or returns the milliseconds until it may be sent. */
 export type MailRate = (delivery: Delivery, now: number) => number;

@@ -1,9 +1,9 @@
 /** Destinations that need a pause, with its end and cause. Per process: each one learns of it from its own failure. */
-import { isPersonalChannel } from '@perennial/domain/notice/channel';
+import { isPersonalChannel } from '@perennial/domain/platform/notice/channel';
 import { backOffMs } from '@perennial/domain/time/back-off';
 import type { Text } from '@perennial/messages/message';
-import type { Delivery } from '@perennial/store/delivery/port';
-import { isUrgent } from '@perennial/store/delivery/urgent';
+import type { Delivery } from '@perennial/store/platform/notification/port';
+import { isUrgent } from '@perennial/store/platform/notification/urgent';
 
 export type Pause = {
   until: number;

@@ -1,6 +1,6 @@
 /** What a customer's webhook gets, and what an answer to one of our mails shows to the sender's colleagues. */
 import { idHash } from '@perennial/channels/email/trace';
-import { notify } from '@perennial/store/delivery/notify';
+import { notify } from '@perennial/store/platform/notification/notify';
 import { afterAll, expect, test } from 'vitest';
 import { openMailDesk } from '../testing/mail-desk.ts';
 import { expandOnce } from './dispatch.ts';

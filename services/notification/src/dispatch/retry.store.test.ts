@@ -3,13 +3,13 @@
 import { randomBytes } from 'node:crypto';
 import { emailChannel } from '@perennial/channels/email';
 import { webhookChannel } from '@perennial/channels/webhook';
-import { personRow } from '@perennial/domain/register/schema';
+import { personRow } from '@perennial/domain/customers/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import { msg, toField } from '@perennial/messages/message';
 import { createLogger } from '@perennial/service-kit/logger';
-import { notify } from '@perennial/store/delivery/notify';
-import type { Delivery } from '@perennial/store/delivery/port';
+import { notify } from '@perennial/store/platform/notification/notify';
+import type { Delivery } from '@perennial/store/platform/notification/port';
 import { httpFarSide } from '@perennial/testkit/channels/http-far-side';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';

@@ -1,9 +1,9 @@
 /** What the customer did not get, from the dispatcher to the agent and back. */
 
 import { DeliveryFailed } from '@perennial/channels/port';
-import { drainInbound } from '@perennial/features/inbound/actions/drain';
+import { drainInbound } from '@perennial/features/desk/inbound/actions/drain';
 import { aBody } from '@perennial/features/testing/tenant';
-import { notify } from '@perennial/store/delivery/notify';
+import { notify } from '@perennial/store/platform/notification/notify';
 import { afterAll, expect, test } from 'vitest';
 import { openMailDesk } from '../testing/mail-desk.ts';
 

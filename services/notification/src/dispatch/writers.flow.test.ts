@@ -1,7 +1,7 @@
 /** A ticket's deliveries are written with its events, or else by a job. */
 
+import { deliveryWriter } from '@perennial/features/desk/ticket/notices/expand';
 import { aBody } from '@perennial/features/testing/tenant';
-import { deliveryWriter } from '@perennial/features/ticket/notices/expand';
 import { createLogger } from '@perennial/service-kit/logger';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { openMailDesk } from '../testing/mail-desk.ts';

@@ -4,10 +4,10 @@ import { htmlPart } from '@perennial/channels/email/html-part';
 import { replyToken } from '@perennial/channels/email/trace';
 import type { Message } from '@perennial/channels/port';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { type MailChannel, mailChannels } from '@perennial/features/personal-link/mailboxes';
+import { type MailChannel, mailChannels } from '@perennial/features/platform/personal-link/mailboxes';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
-import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';
+import { type MasterKey, ringOf } from '@perennial/store/platform/master-key/ring';
 import { customerThreadOf, replyHint, staffGrantOf } from './conversation.ts';
 
 export type ComposeDeps = {

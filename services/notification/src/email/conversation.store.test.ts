@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { emailChannel } from '@perennial/channels/email';
 import { outageToken, replyToken } from '@perennial/channels/email/trace';
+import { expandNotice } from '@perennial/features/desk/ticket/notices/expand';
 import { openStore } from '@perennial/features/open-store';
-import { expandNotice } from '@perennial/features/ticket/notices/expand';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';

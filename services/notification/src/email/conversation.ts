@@ -3,7 +3,7 @@
 import type { Composed } from '@perennial/channels/email';
 import type { StaffGrant } from '@perennial/channels/email/trace';
 import type { Message } from '@perennial/channels/port';
-import { customerAudiences } from '@perennial/domain/notice/rules';
+import { customerAudiences } from '@perennial/domain/platform/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';

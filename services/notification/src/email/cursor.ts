@@ -1,6 +1,6 @@
 /** How far a mailbox has been read. */
 import type { Listed, Mailbox } from '@perennial/channels/email/imap';
-import type { SettingsOf } from '@perennial/domain/channel/schema';
+import type { SettingsOf } from '@perennial/domain/desk/channel/schema';
 import { z } from 'zod';
 
 const deferredSchema = z.object({

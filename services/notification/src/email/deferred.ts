@@ -1,6 +1,6 @@
 /** Retries the mail that failed to download. Every error counts as temporary, because servers word them freely. */
 import { mailboxError } from '@perennial/channels/email/mailbox-error';
-import type { InboundDraft } from '@perennial/domain/inbound/rules';
+import type { InboundDraft } from '@perennial/domain/desk/inbound/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { english } from '@perennial/messages/message';

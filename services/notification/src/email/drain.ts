@@ -2,12 +2,12 @@
 
 import { type Listed, type Mailbox, sliceBytes } from '@perennial/channels/email/imap';
 import { release } from '@perennial/channels/email/release';
-import { maxMailBytes } from '@perennial/domain/channel/kinds/email';
-import type { ChannelConfig } from '@perennial/domain/channel/schema';
+import { maxMailBytes } from '@perennial/domain/desk/channel/kinds/email';
+import type { ChannelConfig } from '@perennial/domain/desk/channel/schema';
+import type { InboundDraft } from '@perennial/domain/desk/inbound/rules';
 import { DomainError } from '@perennial/domain/errors';
-import type { InboundDraft } from '@perennial/domain/inbound/rules';
-import { type Arrival, draftOfMail, type MailDeps } from '@perennial/features/email/actions/draft';
-import { mailChannels } from '@perennial/features/personal-link/mailboxes';
+import { type Arrival, draftOfMail, type MailDeps } from '@perennial/features/desk/email/actions/draft';
+import { mailChannels } from '@perennial/features/platform/personal-link/mailboxes';
 import type { Store } from '@perennial/features/store';
 import { advance, type Cursor, isWanted } from './cursor.ts';
 

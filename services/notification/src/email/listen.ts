@@ -2,8 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { openMailbox } from '@perennial/channels/email/imap';
 import { mailboxError } from '@perennial/channels/email/mailbox-error';
-import { withPreset } from '@perennial/domain/channel/kinds/email';
-import type { OpenChannel } from '@perennial/domain/channel/schema';
+import { withPreset } from '@perennial/domain/desk/channel/kinds/email';
+import type { OpenChannel } from '@perennial/domain/desk/channel/schema';
 import { backOffMs } from '@perennial/domain/time/back-off';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { resume } from './cursor.ts';

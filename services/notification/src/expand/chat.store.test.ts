@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { registers } from '@perennial/domain/register/schema';
+import { registers } from '@perennial/domain/customers/register/schema';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { expandNotice } from '@perennial/features/desk/ticket/notices/expand';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { chooseSettings } from '@perennial/features/testing/settings';
-import { expandNotice } from '@perennial/features/ticket/notices/expand';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';

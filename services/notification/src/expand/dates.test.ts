@@ -1,7 +1,7 @@
 /** Each date in a notification is the due time of the clock that it names, as it was when the event happened. */
 
 import { ticketLetter } from '@perennial/compose/ticket-letter';
-import { day, hour, opening, play, someTerms } from '@perennial/definitions/ticket/testing/play';
+import { day, hour, opening, play, someTerms } from '@perennial/definitions/desk/ticket/testing/play';
 import { formatDeadline, formatInstant } from '@perennial/messages/format/time';
 import { label } from '@perennial/messages/labels';
 import { locales } from '@perennial/messages/translate';

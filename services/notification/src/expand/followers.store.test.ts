@@ -1,11 +1,11 @@
 /** Mentions, watchers and CC: who gets which mail. */
 import { randomBytes } from 'node:crypto';
-import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { registers } from '@perennial/domain/register/schema';
+import { registers } from '@perennial/domain/customers/register/schema';
+import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { expandNotice } from '@perennial/features/desk/ticket/notices/expand';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
-import { expandNotice } from '@perennial/features/ticket/notices/expand';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';

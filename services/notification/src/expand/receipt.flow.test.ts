@@ -1,4 +1,4 @@
-import { writeArticle } from '@perennial/features/article/queries/testing/measure';
+import { writeArticle } from '@perennial/features/desk/article/queries/testing/measure';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openMailDesk } from '../testing/mail-desk.ts';
 

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import type { ChannelKind } from '@perennial/domain/channel/schema';
-import { personRow } from '@perennial/domain/register/schema';
+import { personRow } from '@perennial/domain/customers/register/schema';
+import type { ChannelKind } from '@perennial/domain/desk/channel/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import { msg, type Text } from '@perennial/messages/message';

@@ -1,7 +1,7 @@
 /** Notifies the administrators of channels whose failure would otherwise go unnoticed. */
 
-import { dayMs } from '@perennial/domain/calendar/dates';
-import type { ChannelConfig, ChannelKind } from '@perennial/domain/channel/schema';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import type { ChannelConfig, ChannelKind } from '@perennial/domain/desk/channel/schema';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
 import { fromField } from '@perennial/messages/message';
@@ -11,7 +11,7 @@ import { type Poller, poll } from '@perennial/service-kit/poll';
 import {
   type AdministratorStore,
   notifyAdministrators,
-} from '@perennial/store/delivery/notify-administrators';
+} from '@perennial/store/platform/notification/notify-administrators';
 
 type AlertDeps = { store: AdministratorStore & Pick<Store, 'channels'>; logger: Logger; now: () => number };
 

@@ -1,7 +1,7 @@
 /** The metrics of the dispatcher, and the idle times that the dead-man's switch judges. */
-import { noticeChannels } from '@perennial/domain/notice/rules';
+import { noticeChannels } from '@perennial/domain/platform/notice/rules';
 import { createCounter, createGauge, createGauges, type Metrics } from '@perennial/service-kit/metrics';
-import type { HealthRepository } from '@perennial/store/health/repository';
+import type { HealthRepository } from '@perennial/store/platform/health/repository';
 import type { DispatchDeps } from '../dispatch/dispatch.ts';
 import type { IdleTimes } from './dead-mans-switch.ts';
 

@@ -1,17 +1,17 @@
 /** Change notices and reminders, from the store to the email. */
 
 import type { Message } from '@perennial/channels/port';
-import { aChange } from '@perennial/domain/change/testing/a-change';
-import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
-import { customerRow, personRow, siteRow } from '@perennial/domain/register/schema';
+import { aNotice } from '@perennial/domain/contracts/change-notice/testing/a-notice';
+import { customerRow, personRow, siteRow } from '@perennial/domain/customers/register/schema';
+import { aChange } from '@perennial/domain/delivery/change/testing/a-change';
+import { checkKinds } from '@perennial/domain/desk/ticket/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { checkKinds } from '@perennial/domain/ticket/rules';
 import { dateAt } from '@perennial/domain/time/dates';
+import { sendChangeNotice } from '@perennial/features/contracts/reminder/actions/change-notice';
+import { remindOfOverdueRecords } from '@perennial/features/contracts/reminder/actions/overdue-records';
+import { remindOfAssessments } from '@perennial/features/contracts/reminder/actions/queue-reminders';
 import { openStore } from '@perennial/features/open-store';
-import { remindOfRegulations } from '@perennial/features/regulation/actions/remind';
-import { sendChangeNotice } from '@perennial/features/reminder/actions/change-notice';
-import { remindOfOverdueRecords } from '@perennial/features/reminder/actions/overdue-records';
-import { remindOfAssessments } from '@perennial/features/reminder/actions/queue-reminders';
+import { remindOfRegulations } from '@perennial/features/quality/regulation/actions/remind';
 import type { Store } from '@perennial/features/store';
 import { stepJobs } from '@perennial/features/testing/step-jobs';
 import { createLogger } from '@perennial/service-kit/logger';

@@ -1,8 +1,8 @@
+import { registerId } from '@perennial/domain/customers/register/schema';
 import { DomainError, notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
-import { audiences, noticeChannels } from '@perennial/domain/notice/rules';
-import { reasonText } from '@perennial/domain/reason/schema';
-import { registerId } from '@perennial/domain/register/schema';
+import { audiences, noticeChannels } from '@perennial/domain/platform/notice/rules';
+import { reasonText } from '@perennial/domain/platform/reason/schema';
 import { maskLinks } from '@perennial/domain/text/mask-links';
 import { localizeFindings } from '@perennial/messages/findings';
 import { msg } from '@perennial/messages/message';
@@ -11,8 +11,8 @@ import type { App } from '@perennial/service-kit/app';
 import { localeOf, surfaceOf } from '@perennial/service-kit/language';
 import { codeFields, instant, model, page, present } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import type { Delivery } from '@perennial/store/delivery/port';
-import type { DeliveryRepository } from '@perennial/store/delivery/repository';
+import type { Delivery } from '@perennial/store/platform/notification/port';
+import type { DeliveryRepository } from '@perennial/store/platform/notification/repository';
 import { z } from 'zod';
 
 const deliveryState = z.enum(['queued', 'sent', 'parked', 'held']);

@@ -1,10 +1,10 @@
 /** Intake, paging and the dispatcher on one store, with the mail that they send and a way to answer it. */
 
-import { draftOfMail } from '@perennial/features/email/actions/draft';
-import { receiveInbound } from '@perennial/features/inbound/actions/receive';
-import { openInbox } from '@perennial/features/inbound/api/testing/inbox';
-import { pageNext } from '@perennial/features/paging/actions/step';
-import { deliveryWriter } from '@perennial/features/ticket/notices/expand';
+import { draftOfMail } from '@perennial/features/desk/email/actions/draft';
+import { receiveInbound } from '@perennial/features/desk/inbound/actions/receive';
+import { openInbox } from '@perennial/features/desk/inbound/api/testing/inbox';
+import { pageNext } from '@perennial/features/desk/paging/actions/step';
+import { deliveryWriter } from '@perennial/features/desk/ticket/notices/expand';
 import { rawMail } from '@perennial/testkit/channels/raw-mail';
 import { expandOnce, sendOnce } from '../dispatch/dispatch.ts';
 import { composeMail } from '../email/compose.ts';

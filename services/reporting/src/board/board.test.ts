@@ -1,5 +1,5 @@
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { openStates } from '@perennial/domain/ticket/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import { openStates } from '@perennial/domain/desk/ticket/rules';
 import { expect, test } from 'vitest';
 import { scopeOf } from '../testing/scopes.ts';
 import { memoryStore } from '../testing/store.ts';

@@ -1,5 +1,5 @@
 /** The board: a column per open state, the cards in it by time to breach. Pure. */
-import { openStates, type TicketStateName } from '@perennial/domain/ticket/rules';
+import { openStates, type TicketStateName } from '@perennial/domain/desk/ticket/rules';
 import type { TicketCard } from '../views/ticket-card.ts';
 
 export type BoardColumn = {

@@ -1,8 +1,8 @@
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import { openStates } from '@perennial/domain/desk/ticket/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { openStates } from '@perennial/domain/ticket/rules';
 import type { Store } from '@perennial/features/store';
-import type { TicketFilter } from '@perennial/store/ticket/port';
+import type { TicketFilter } from '@perennial/store/desk/ticket/port';
 
 /** Open tickets a board looks at; beyond it the board says that it is not complete. */
 export const boardLimit = 5_000;

@@ -1,6 +1,6 @@
 /** Every report of generated contracts, against an independent model. */
 import { systemActor } from '@perennial/domain/scope/rules';
-import { yearDelivery } from '@perennial/features/contract-year/queries/delivered';
+import { yearDelivery } from '@perennial/features/customers/contract-year/queries/delivered';
 import { openStore } from '@perennial/features/open-store';
 import { sized } from '@perennial/testkit/env';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';

@@ -1,13 +1,13 @@
 /** Prices, the allocation of payments, and terms that nobody entered, against an independent model. */
 
-import { aClock, aContract, allServices } from '@perennial/domain/contract/testing/files';
+import { aClock, aContract, allServices } from '@perennial/domain/contracts/contract/testing/files';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { reverse } from '@perennial/features/billing/statement/actions/enter';
+import { postLedger } from '@perennial/features/billing/statement/actions/post';
+import { receivePayment } from '@perennial/features/billing/statement/actions/receive';
+import { receivablesOf } from '@perennial/features/billing/statement/queries/balances';
 import { openStore } from '@perennial/features/open-store';
-import { reverse } from '@perennial/features/statement/actions/enter';
-import { postLedger } from '@perennial/features/statement/actions/post';
-import { receivePayment } from '@perennial/features/statement/actions/receive';
-import { receivablesOf } from '@perennial/features/statement/queries/balances';
-import { recordHeld } from '@perennial/features/training/actions/record-held';
+import { recordHeld } from '@perennial/features/quality/training/actions/record-held';
 import { sized } from '@perennial/testkit/env';
 import { sample } from '@perennial/testkit/sample';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';

@@ -1,8 +1,8 @@
 /** What a customer reads in the reports. */
 
-import { aReport } from '@perennial/domain/migration/report/testing/a-run';
-import { annualDocument } from '@perennial/features/annual-review/report/document';
-import { costBenefit } from '@perennial/features/annual-review/rules/value';
+import { aReport } from '@perennial/domain/delivery/migration/report/testing/a-run';
+import { annualDocument } from '@perennial/features/customers/annual-review/report/document';
+import { costBenefit } from '@perennial/features/customers/annual-review/rules/value';
 import { migrationDocument } from '@perennial/report-layout/migration-report/document';
 import { summaryOf } from '@perennial/report-layout/page/sections';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-import { aReport } from '@perennial/domain/migration/report/testing/a-run';
+import { aReport } from '@perennial/domain/delivery/migration/report/testing/a-run';
 import { locales } from '@perennial/messages/translate';
 import { migrationDocument } from '@perennial/report-layout/migration-report/document';
 import type { PrintedDocument } from '@perennial/report-layout/page/model';

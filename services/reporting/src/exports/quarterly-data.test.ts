@@ -1,7 +1,7 @@
-import { metrics } from '@perennial/domain/metrics/dictionary';
-import { metricIds } from '@perennial/domain/metrics/rules';
-import type { QuarterFacts } from '@perennial/domain/quarterly-report/rules';
-import { someFacts } from '@perennial/domain/quarterly-report/testing/facts';
+import { metrics } from '@perennial/domain/contracts/metrics/dictionary';
+import { metricIds } from '@perennial/domain/contracts/metrics/rules';
+import type { QuarterFacts } from '@perennial/domain/contracts/quarterly-report/rules';
+import { someFacts } from '@perennial/domain/contracts/quarterly-report/testing/facts';
 import readWorkbook from 'read-excel-file/node';
 import { expect, test } from 'vitest';
 import { routesFor } from '../testing/app.ts';

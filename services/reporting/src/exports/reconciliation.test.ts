@@ -1,5 +1,5 @@
-import { aReconciliation } from '@perennial/domain/migration/report/testing/a-reconciliation';
-import { aReport } from '@perennial/domain/migration/report/testing/a-run';
+import { aReconciliation } from '@perennial/domain/delivery/migration/report/testing/a-reconciliation';
+import { aReport } from '@perennial/domain/delivery/migration/report/testing/a-run';
 import readWorkbook from 'read-excel-file/node';
 import { expect, test } from 'vitest';
 import { routesFor } from '../testing/app.ts';

@@ -1,13 +1,13 @@
 import { readerOf } from '@perennial/compose/reconciliation/reader';
 import { differencesIn, limitsIn } from '@perennial/compose/reconciliation/sentences';
 import { reconciliationTables } from '@perennial/compose/reconciliation/tables';
+import { reconciliationHash } from '@perennial/domain/delivery/migration/reconciliation/compose';
+import { newest } from '@perennial/domain/delivery/migration/report/scope';
+import { hasBegunLoad } from '@perennial/domain/delivery/migration/run/load/rules';
+import { signOffCaveat } from '@perennial/domain/delivery/migration/run/sign-off';
 import { notFound } from '@perennial/domain/errors';
-import { reconciliationHash } from '@perennial/domain/migration/reconciliation/compose';
-import { newest } from '@perennial/domain/migration/report/scope';
-import { hasBegunLoad } from '@perennial/domain/migration/run/load/rules';
-import { signOffCaveat } from '@perennial/domain/migration/run/sign-off';
+import { canonicalText } from '@perennial/domain/platform/signature/canonicalize';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { loadLetterhead } from '@perennial/feature-kit/report/letterhead';
 import {
   type FileDeps,
@@ -17,8 +17,8 @@ import {
 } from '@perennial/feature-kit/report/report-file';
 import { xlsxOf } from '@perennial/feature-kit/report/tables';
 import type { Store } from '@perennial/features/store';
+import { reconciliationMessages } from '@perennial/messages/delivery/reconciliation';
 import { msg } from '@perennial/messages/message';
-import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import { formatter } from '@perennial/report-layout/migration-report/format';
 import {
   type IssuedReconciliation,

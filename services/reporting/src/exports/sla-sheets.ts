@@ -4,13 +4,13 @@
  */
 
 import { coveredShare, unmeasuredLines } from '@perennial/compose/unmeasured';
-import type { Attainment } from '@perennial/domain/attainment/rules';
-import type { PrintedCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
+import type { Attainment } from '@perennial/domain/contracts/attainment/rules';
+import type { PrintedCheckpoint } from '@perennial/domain/platform/audit/printed-checkpoint';
 import { count, heading, hours, money, percent, text, wallTime } from '@perennial/feature-kit/report/cells';
+import { type SlaReportCode, slaReportMessages } from '@perennial/messages/contracts/sla-report';
 import { localTitle } from '@perennial/messages/format/name';
-import { type SlaReportCode, slaReportMessages } from '@perennial/messages/sla-report';
 import type { Locale } from '@perennial/messages/translate';
-import type { EntitlementUse } from '@perennial/store/entitlement/port';
+import type { EntitlementUse } from '@perennial/store/contracts/entitlement/port';
 import type { Cell, SheetData } from 'write-excel-file/node';
 import type { CreditLine } from '../sla/credit-lines.ts';
 import type { SlaBreach, SlaReport } from '../sla/report.ts';

@@ -1,5 +1,5 @@
-import { mayCall } from '@perennial/domain/access/rules';
 import { DomainError, httpStatus } from '@perennial/domain/errors';
+import { mayCall } from '@perennial/domain/platform/access/rules';
 import { isCustomerRole, type Role, roles, type Scope } from '@perennial/domain/scope/rules';
 import { coded } from '@perennial/messages/message';
 import { Hono } from 'hono';

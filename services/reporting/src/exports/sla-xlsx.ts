@@ -1,5 +1,5 @@
-import { reportInput } from '@perennial/domain/attainment/schema';
-import { printCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
+import { reportInput } from '@perennial/domain/contracts/attainment/schema';
+import { printCheckpoint } from '@perennial/domain/platform/audit/printed-checkpoint';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { xlsxOf } from '@perennial/feature-kit/report/tables';
 import type { Store } from '@perennial/features/store';

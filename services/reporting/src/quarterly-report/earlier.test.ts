@@ -1,4 +1,4 @@
-import { periodRange } from '@perennial/domain/attainment/period';
+import { periodRange } from '@perennial/domain/contracts/attainment/period';
 import { expect, test } from 'vitest';
 import { routesFor } from '../testing/app.ts';
 import { aContract } from '../testing/contracts.ts';

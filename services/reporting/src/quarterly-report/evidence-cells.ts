@@ -1,11 +1,11 @@
 /** The rows behind a figure as cells of a spreadsheet. */
 
-import { currencyOf } from '@perennial/domain/contract/currency';
-import { metrics } from '@perennial/domain/metrics/dictionary';
-import type { MetricId } from '@perennial/domain/metrics/rules';
-import type { EvidenceRow, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { currencyOf } from '@perennial/domain/contracts/contract/currency';
+import { metrics } from '@perennial/domain/contracts/metrics/dictionary';
+import type { MetricId } from '@perennial/domain/contracts/metrics/rules';
+import type { EvidenceRow, QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
 import { count, hours, money, text, wallTime } from '@perennial/feature-kit/report/cells';
-import type { QuarterlyCode } from '@perennial/messages/quarterly-report';
+import type { QuarterlyCode } from '@perennial/messages/contracts/quarterly-report';
 import type { Formatter } from '@perennial/report-layout/quarterly-report/format';
 import type { Cell } from 'write-excel-file/node';
 

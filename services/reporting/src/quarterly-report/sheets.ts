@@ -2,13 +2,17 @@
 
 import { withCoverage } from '@perennial/compose/coverage';
 import { unmeasuredLines } from '@perennial/compose/unmeasured';
-import { isConclusive } from '@perennial/domain/coverage/rules';
-import { metrics } from '@perennial/domain/metrics/dictionary';
-import { type MetricId, metricIds } from '@perennial/domain/metrics/rules';
-import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
-import type { Figure, QuarterFacts, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { isConclusive } from '@perennial/domain/contracts/coverage/rules';
+import { metrics } from '@perennial/domain/contracts/metrics/dictionary';
+import { type MetricId, metricIds } from '@perennial/domain/contracts/metrics/rules';
+import { evidenceOf } from '@perennial/domain/contracts/quarterly-report/evidence';
+import type {
+  Figure,
+  QuarterFacts,
+  QuarterlyReport,
+} from '@perennial/domain/contracts/quarterly-report/rules';
 import { count, heading, hours, money, text } from '@perennial/feature-kit/report/cells';
-import type { QuarterlyCode } from '@perennial/messages/quarterly-report';
+import type { QuarterlyCode } from '@perennial/messages/contracts/quarterly-report';
 import type { Formatter } from '@perennial/report-layout/quarterly-report/format';
 import { textOf } from '@perennial/report-layout/quarterly-report/measures';
 import type { Cell } from 'write-excel-file/node';

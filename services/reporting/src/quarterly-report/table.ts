@@ -1,10 +1,10 @@
 /** All rows of evidence as one table of text, the figure each belongs to in front: for whatever reads no workbook. */
 
 import { unmeasuredLines } from '@perennial/compose/unmeasured';
-import { metrics } from '@perennial/domain/metrics/dictionary';
-import { type MetricId, metricIds } from '@perennial/domain/metrics/rules';
-import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
-import type { QuarterFacts, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { metrics } from '@perennial/domain/contracts/metrics/dictionary';
+import { type MetricId, metricIds } from '@perennial/domain/contracts/metrics/rules';
+import { evidenceOf } from '@perennial/domain/contracts/quarterly-report/evidence';
+import type { QuarterFacts, QuarterlyReport } from '@perennial/domain/contracts/quarterly-report/rules';
 import type { Formatter } from '@perennial/report-layout/quarterly-report/format';
 import type { Cell } from 'write-excel-file/node';
 import { evidenceColumns } from './evidence-cells.ts';

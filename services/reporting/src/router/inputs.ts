@@ -1,14 +1,14 @@
 /** Inputs of the procedures. Unknown fields are refused; instants are ISO-8601 with an offset. */
 
-import { cuts } from '@perennial/domain/attainment/rules';
-import { periodName } from '@perennial/domain/attainment/schema';
-import { registerId } from '@perennial/domain/register/schema';
-import { fieldFilter, requestTypeNumber } from '@perennial/domain/request-type/schema';
-import { clockKinds } from '@perennial/domain/sla/policy/rules';
-import { clockNames, clockStates } from '@perennial/domain/sla/rules';
-import { placeFilter } from '@perennial/domain/ticket/context/schema';
-import { levels, ticketStates } from '@perennial/domain/ticket/rules';
-import { assigneeFilter, tag } from '@perennial/domain/ticket/schema';
+import { cuts } from '@perennial/domain/contracts/attainment/rules';
+import { periodName } from '@perennial/domain/contracts/attainment/schema';
+import { clockKinds } from '@perennial/domain/contracts/sla/policy/rules';
+import { clockNames, clockStates } from '@perennial/domain/contracts/sla/rules';
+import { registerId } from '@perennial/domain/customers/register/schema';
+import { fieldFilter, requestTypeNumber } from '@perennial/domain/desk/request-type/schema';
+import { placeFilter } from '@perennial/domain/desk/ticket/context/schema';
+import { levels, ticketStates } from '@perennial/domain/desk/ticket/rules';
+import { assigneeFilter, tag } from '@perennial/domain/desk/ticket/schema';
 import { isoInstant } from '@perennial/domain/time/schema';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';

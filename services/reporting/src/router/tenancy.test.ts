@@ -1,5 +1,5 @@
-import type { TicketFact } from '@perennial/domain/quarterly-report/rules';
-import { someFacts } from '@perennial/domain/quarterly-report/testing/facts';
+import type { TicketFact } from '@perennial/domain/contracts/quarterly-report/rules';
+import { someFacts } from '@perennial/domain/contracts/quarterly-report/testing/facts';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { TRPCError, tracked } from '@trpc/server';
 import { beforeEach, expect, test } from 'vitest';

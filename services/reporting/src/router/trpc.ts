@@ -1,6 +1,6 @@
-import { may, refusalOf } from '@perennial/domain/access/policy';
-import type { Procedure } from '@perennial/domain/access/rules';
 import { DomainError } from '@perennial/domain/errors';
+import { may, refusalOf } from '@perennial/domain/platform/access/policy';
+import type { Procedure } from '@perennial/domain/platform/access/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import type { Surface } from '@perennial/messages/localize';

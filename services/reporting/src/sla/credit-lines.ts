@@ -1,7 +1,7 @@
-import { reportedState } from '@perennial/domain/credit/dispute';
-import type { CreditState } from '@perennial/domain/credit/rules';
+import { reportedState } from '@perennial/domain/contracts/credit/dispute';
+import type { CreditState } from '@perennial/domain/contracts/credit/rules';
 import { iso } from '@perennial/domain/time/iso';
-import type { CreditRecord } from '@perennial/store/credit/port';
+import type { CreditRecord } from '@perennial/store/contracts/credit/port';
 
 /** A credit in a report; what it rests on, and what became of it, intake tells by its id. */
 export type CreditLine = {

@@ -1,5 +1,5 @@
-import { attainment } from '@perennial/domain/attainment/attainment';
-import { aFigure } from '@perennial/domain/attainment/testing/figures';
+import { attainment } from '@perennial/domain/contracts/attainment/attainment';
+import { aFigure } from '@perennial/domain/contracts/attainment/testing/figures';
 import { expect, test } from 'vitest';
 import { evidence } from './evidence.ts';
 

@@ -1,9 +1,9 @@
 /** The rows behind one attainment figure, in pages. Pure. */
 
-import { outcomeOf } from '@perennial/domain/attainment/attainment';
-import type { ClockFigure, Outcome } from '@perennial/domain/attainment/rules';
-import type { ClockKind } from '@perennial/domain/sla/policy/rules';
-import type { Level } from '@perennial/domain/ticket/rules';
+import { outcomeOf } from '@perennial/domain/contracts/attainment/attainment';
+import type { ClockFigure, Outcome } from '@perennial/domain/contracts/attainment/rules';
+import type { ClockKind } from '@perennial/domain/contracts/sla/policy/rules';
+import type { Level } from '@perennial/domain/desk/ticket/rules';
 import type { Page } from '@perennial/store/core/page';
 
 export type EvidenceQuery = {

@@ -1,11 +1,11 @@
-import { periodRange } from '@perennial/domain/attainment/period';
-import type { ReportInput } from '@perennial/domain/attainment/schema';
+import { periodRange } from '@perennial/domain/contracts/attainment/period';
+import type { ReportInput } from '@perennial/domain/contracts/attainment/schema';
+import { allRounds } from '@perennial/domain/contracts/sla/rounds';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { allRounds } from '@perennial/domain/sla/rounds';
 import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
-import { creditsIn } from '@perennial/store/credit/in-period';
+import { creditsIn } from '@perennial/store/contracts/credit/in-period';
 import { type SlaReport, slaReport } from './report.ts';
 
 type ReportStore = Pick<

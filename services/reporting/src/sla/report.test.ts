@@ -1,4 +1,4 @@
-import { periodRange } from '@perennial/domain/attainment/period';
+import { periodRange } from '@perennial/domain/contracts/attainment/period';
 import { expect, test } from 'vitest';
 import { aContract } from '../testing/contracts.ts';
 import { aCredit, aUse } from '../testing/credits.ts';

@@ -1,21 +1,21 @@
 /** How a contract was kept in a period: every figure, and every breach behind it. Pure. */
 
-import { attainmentOf } from '@perennial/domain/attainment/attainment';
-import { overrunOf, promisesOf } from '@perennial/domain/attainment/promises-of';
-import type { Attainment } from '@perennial/domain/attainment/rules';
-import type { CalendarLookup } from '@perennial/domain/calendar/hours';
-import { type ContractHead, headOf } from '@perennial/domain/contract/head';
-import type { Contract } from '@perennial/domain/contract/rules';
-import type { Unmeasured } from '@perennial/domain/opening/rules';
-import type { ClockKind } from '@perennial/domain/sla/policy/rules';
-import type { Clock } from '@perennial/domain/sla/rules';
-import { reportedPlace } from '@perennial/domain/ticket/context/rules';
-import type { Level } from '@perennial/domain/ticket/rules';
+import { attainmentOf } from '@perennial/domain/contracts/attainment/attainment';
+import { overrunOf, promisesOf } from '@perennial/domain/contracts/attainment/promises-of';
+import type { Attainment } from '@perennial/domain/contracts/attainment/rules';
+import type { CalendarLookup } from '@perennial/domain/contracts/calendar/hours';
+import { type ContractHead, headOf } from '@perennial/domain/contracts/contract/head';
+import type { Contract } from '@perennial/domain/contracts/contract/rules';
+import type { Unmeasured } from '@perennial/domain/contracts/opening/rules';
+import type { ClockKind } from '@perennial/domain/contracts/sla/policy/rules';
+import type { Clock } from '@perennial/domain/contracts/sla/rules';
+import { reportedPlace } from '@perennial/domain/desk/ticket/context/rules';
+import type { Level } from '@perennial/domain/desk/ticket/rules';
 import { iso } from '@perennial/domain/time/iso';
-import { bookingSpan } from '@perennial/store/contract/effective';
-import type { CreditRecord } from '@perennial/store/credit/port';
-import type { EntitlementUse } from '@perennial/store/entitlement/port';
-import type { TicketStory } from '@perennial/store/report/port';
+import { bookingSpan } from '@perennial/store/contracts/contract/effective';
+import type { CreditRecord } from '@perennial/store/contracts/credit/port';
+import type { EntitlementUse } from '@perennial/store/contracts/entitlement/port';
+import type { TicketStory } from '@perennial/store/contracts/report/port';
 import { isoOrNull } from '../views/instant.ts';
 import { type CreditLine, creditLines } from './credit-lines.ts';
 

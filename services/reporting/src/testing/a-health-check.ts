@@ -1,4 +1,4 @@
-import type { HealthCheck } from '@perennial/features/health-check/rules';
+import type { HealthCheck } from '@perennial/features/prevention/health-check/rules';
 
 const at = Date.parse('2026-03-01T06:00:00+08:00');
 

@@ -1,4 +1,4 @@
-import { costBenefit } from '@perennial/features/annual-review/rules/value';
+import { costBenefit } from '@perennial/features/customers/annual-review/rules/value';
 
 const year = { id: 'acme-2026.2026', from: '2026-01-01', to: '2026-12-31' };
 const replay = { due: 0, met: 0, pct: null, credits: 0, attainment: [] };

@@ -1,5 +1,5 @@
 /** Acme's dashboard report BR-1001, its private twin BR-1002, and its assessment AS-1001. */
-import { siteFigureIds } from '@perennial/features/assessment/rules';
+import { siteFigureIds } from '@perennial/features/prevention/assessment/rules';
 
 const shared = { tenant: 'demo-vendor', customer: 'acme', siteName: '上海工厂', timeZone: 'Asia/Shanghai' };
 const at = Date.parse('2026-03-31T17:00:00Z');

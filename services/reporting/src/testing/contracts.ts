@@ -1,4 +1,4 @@
-import type { Contract } from '@perennial/domain/contract/rules';
+import type { Contract } from '@perennial/domain/contracts/contract/rules';
 
 const row = { critical: 'P1', high: 'P2', normal: 'P3', low: 'P3' } as const;
 

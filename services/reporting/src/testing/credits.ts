@@ -1,5 +1,5 @@
-import type { CreditRecord } from '@perennial/store/credit/port';
-import type { EntitlementUse } from '@perennial/store/entitlement/port';
+import type { CreditRecord } from '@perennial/store/contracts/credit/port';
+import type { EntitlementUse } from '@perennial/store/contracts/entitlement/port';
 import { noon } from './tickets.ts';
 
 /** A credit of 200.00 CNY for a response an hour after noon. */

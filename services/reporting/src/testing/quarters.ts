@@ -1,9 +1,9 @@
-import { textHash } from '@perennial/domain/hash/text';
-import { quarterlyReport } from '@perennial/domain/quarterly-report/report';
-import type { QuarterFacts } from '@perennial/domain/quarterly-report/rules';
-import { someFacts } from '@perennial/domain/quarterly-report/testing/facts';
-import { canonicalize } from '@perennial/domain/signature/canonicalize';
-import type { StoredQuarterlyReport } from '@perennial/store/quarterly-report/port';
+import { quarterlyReport } from '@perennial/domain/contracts/quarterly-report/report';
+import type { QuarterFacts } from '@perennial/domain/contracts/quarterly-report/rules';
+import { someFacts } from '@perennial/domain/contracts/quarterly-report/testing/facts';
+import { textHash } from '@perennial/domain/platform/hash/text';
+import { canonicalize } from '@perennial/domain/platform/signature/canonicalize';
+import type { StoredQuarterlyReport } from '@perennial/store/contracts/quarterly-report/port';
 
 /** The sealed report of `2026-Q1`. */
 export const aQuarter = (over: Partial<QuarterFacts> = {}): StoredQuarterlyReport => {

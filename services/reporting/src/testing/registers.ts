@@ -1,4 +1,4 @@
-import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
+import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/customers/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 

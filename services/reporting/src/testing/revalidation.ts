@@ -1,6 +1,6 @@
-import { composePack } from '@perennial/features/revalidation/rules/compose';
-import { aRun, aSpec } from '@perennial/features/revalidation/testing/facts';
-import { factsOf } from '@perennial/features/revalidation/testing/pack-facts';
+import { composePack } from '@perennial/features/quality/revalidation/rules/compose';
+import { aRun, aSpec } from '@perennial/features/quality/revalidation/testing/facts';
+import { factsOf } from '@perennial/features/quality/revalidation/testing/pack-facts';
 
 const spec = aSpec('URS-1', 'high');
 const facts = factsOf([spec], [aRun(spec, ['failed', 'passed'])]);

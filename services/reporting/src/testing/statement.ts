@@ -1,4 +1,4 @@
-import { balancesOf } from '@perennial/features/statement/rules/view';
+import { balancesOf } from '@perennial/features/billing/statement/rules/view';
 
 const period = { name: '2026', from: '2026-01-01', to: '2026-12-31' };
 const ledger = [

@@ -1,5 +1,5 @@
-import type { Clock } from '@perennial/domain/sla/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { Clock } from '@perennial/domain/contracts/sla/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 
 export const noon = Date.parse('2026-01-05T12:00:00+08:00');
 const hour = 3_600_000;

@@ -1,6 +1,6 @@
-import { openUpgrade } from '@perennial/domain/upgrade/run/open';
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
-import { aSite } from '@perennial/domain/upgrade/testing/a-site';
+import { openUpgrade } from '@perennial/domain/delivery/upgrade/run/open';
+import { aPlan } from '@perennial/domain/delivery/upgrade/testing/a-plan';
+import { aSite } from '@perennial/domain/delivery/upgrade/testing/a-site';
 
 const { record } = openUpgrade(
   {

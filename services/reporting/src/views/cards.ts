@@ -1,6 +1,6 @@
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import { recordForCustomer } from '@perennial/domain/desk/ticket/text-readers';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { recordForCustomer } from '@perennial/domain/ticket/text-readers';
 import type { Store } from '@perennial/features/store';
 import { type TicketCard, ticketCard } from './ticket-card.ts';
 

@@ -1,7 +1,7 @@
-import type { CalendarLookup } from '@perennial/domain/calendar/hours';
-import { clockAt } from '@perennial/domain/sla/clock-at';
-import type { ClockKind } from '@perennial/domain/sla/policy/rules';
-import type { Clock, ClockState } from '@perennial/domain/sla/rules';
+import type { CalendarLookup } from '@perennial/domain/contracts/calendar/hours';
+import { clockAt } from '@perennial/domain/contracts/sla/clock-at';
+import type { ClockKind } from '@perennial/domain/contracts/sla/policy/rules';
+import type { Clock, ClockState } from '@perennial/domain/contracts/sla/rules';
 import { iso } from '@perennial/domain/time/iso';
 import { isoOrNull } from './instant.ts';
 

@@ -1,13 +1,13 @@
-import type { CalendarLookup } from '@perennial/domain/calendar/hours';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { CalendarLookup } from '@perennial/domain/contracts/calendar/hours';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import {
   type CommandName,
   type Level,
   nextCommands,
   type TicketStateName,
   type TicketType,
-} from '@perennial/domain/ticket/rules';
-import { type TicketTurn, turnOf } from '@perennial/domain/ticket/turn/rules';
+} from '@perennial/domain/desk/ticket/rules';
+import { type TicketTurn, turnOf } from '@perennial/domain/desk/ticket/turn/rules';
 import { iso } from '@perennial/domain/time/iso';
 import { type ClockChip, clockChip } from './clock-chip.ts';
 

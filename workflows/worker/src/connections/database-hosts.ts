@@ -1,4 +1,4 @@
-import { targetFault } from '@perennial/domain/net/allow';
+import { targetFault } from '@perennial/domain/platform/net/allow';
 import { parseVendorList, type VendorEntry } from './vendor-list.ts';
 
 /** `public, db.example:5432, acme-vendor=10.20.0.0/16`. @throws Error naming the entry that cannot be read. */

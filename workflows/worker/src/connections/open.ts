@@ -2,7 +2,7 @@
 
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { StepDeps } from '@perennial/activities/migration/deps';
+import type { StepDeps } from '@perennial/activities/delivery/migration/deps';
 import { addressText } from '@perennial/connectors/database/link/dial';
 import { setupFault } from '@perennial/connectors/database/source-error';
 import { openLinks, routeDatabase } from '@perennial/connectors/gateway/database';

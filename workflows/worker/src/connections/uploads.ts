@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, readdir, rename, rm, stat, utimes } from 'node:fs/promi
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { setupFault } from '@perennial/connectors/database/source-error';
-import type { UploadedFile } from '@perennial/domain/migration/upload/parts';
+import type { UploadedFile } from '@perennial/domain/delivery/migration/upload/parts';
 import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
 

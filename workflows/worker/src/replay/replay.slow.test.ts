@@ -2,8 +2,9 @@
  * Recorded histories against the workflow code of now. One that no longer replays means that tickets already running
  * would break: guard the change with `patched()`. `node workflows/worker/src/replay/record.ts` records new paths.
  */
-import { type EventKind, eventKinds } from '@perennial/domain/notice/rules';
-import { commandNames } from '@perennial/domain/ticket/rules';
+
+import { commandNames } from '@perennial/domain/desk/ticket/rules';
+import { type EventKind, eventKinds } from '@perennial/domain/platform/notice/rules';
 import { expect, test } from 'vitest';
 import { fileNames, type RecordedHistory, readHistories } from './testing/history-file.ts';
 import { paths } from './testing/paths/all.ts';

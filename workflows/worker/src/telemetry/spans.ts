@@ -1,6 +1,6 @@
 /** The spans of workflows and activities. Arguments, results and error messages never enter them. */
-import type { TraceSinks } from '@perennial/definitions/telemetry/trace';
-import { traceHeader } from '@perennial/domain/trace/rules';
+import type { TraceSinks } from '@perennial/definitions/platform/telemetry/trace';
+import { traceHeader } from '@perennial/domain/platform/trace/rules';
 import { inSpan, isTracing, recordSpan, workflowIdAttribute } from '@perennial/service-kit/tracing';
 import { defaultPayloadConverter } from '@temporalio/common';
 import type { ActivityInterceptorsFactory, InjectedSinks } from '@temporalio/worker';

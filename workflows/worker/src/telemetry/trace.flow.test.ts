@@ -1,6 +1,6 @@
 /** Where a trace ends in a workflow. */
 import { fileURLToPath } from 'node:url';
-import { parseTraceparent, type WorkflowSpan } from '@perennial/domain/trace/rules';
+import { parseTraceparent, type WorkflowSpan } from '@perennial/domain/platform/trace/rules';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { Client, Connection } from '@temporalio/client';
 import { defaultPayloadConverter, type Headers } from '@temporalio/common';
@@ -29,7 +29,7 @@ beforeAll(async () => {
     workflowBundle: await bundleWorkflowCode({
       workflowsPath: fileURLToPath(import.meta.resolve('./testing/workflows.ts')),
       workflowInterceptorModules: [
-        fileURLToPath(import.meta.resolve('@perennial/definitions/telemetry/interceptors')),
+        fileURLToPath(import.meta.resolve('@perennial/definitions/platform/telemetry/interceptors')),
       ],
       logger: new DefaultLogger('ERROR'),
     }),

@@ -1,10 +1,10 @@
 /** One approval with a workflow of its own: asked for as intake does, signed and told things in one line. */
 import { randomUUID } from 'node:crypto';
-import type { ApprovalPolicy, ApprovalRecord } from '@perennial/domain/approval/rules';
-import type { ReadEvent } from '@perennial/domain/audit/rules';
+import type { ApprovalPolicy, ApprovalRecord } from '@perennial/domain/platform/approval/rules';
+import type { ReadEvent } from '@perennial/domain/platform/audit/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
-import type { Delivery } from '@perennial/store/delivery/port';
+import type { Delivery } from '@perennial/store/platform/notification/port';
 import { commandApproval } from '@perennial/temporal/command-approval';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { startApproval } from '@perennial/temporal/start-approval';

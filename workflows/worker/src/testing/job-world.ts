@@ -1,6 +1,6 @@
 /** A worker that answers questions about migrations by script, between the shared Temporal server and an empty store. */
 import { randomBytes } from 'node:crypto';
-import { answerMigrationJob, type JobHandlers } from '@perennial/activities/migration-job/answer';
+import { answerMigrationJob, type JobHandlers } from '@perennial/activities/delivery/migration-job/answer';
 import { openStore } from '@perennial/features/open-store';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { freshDatabase, freshName, temporalAddress } from '@perennial/testkit/stack/fresh';

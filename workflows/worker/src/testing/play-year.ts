@@ -3,11 +3,11 @@
  * a server with time skipping enabled, as the local stack's is.
  */
 import { randomUUID } from 'node:crypto';
-import { withHeartbeat } from '@perennial/activities/migration/heartbeat';
-import type { YearProgress } from '@perennial/definitions/contract-year/contract';
-import type { Job } from '@perennial/domain/background/rules';
+import { withHeartbeat } from '@perennial/activities/delivery/migration/heartbeat';
+import type { YearProgress } from '@perennial/definitions/customers/contract-year/contract';
+import type { Job } from '@perennial/domain/platform/background/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
-import { progressOfYear } from '@perennial/features/contract-year/actions/progress';
+import { progressOfYear } from '@perennial/features/customers/contract-year/actions/progress';
 import type { Store } from '@perennial/features/store';
 import { vendorDisplays } from '@perennial/store/vendor-display';
 import { connectTemporal } from '@perennial/temporal/connect';

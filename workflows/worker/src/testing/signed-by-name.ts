@@ -1,4 +1,4 @@
-import type { ApprovalActivities } from '@perennial/definitions/approval/activities';
+import type { ApprovalActivities } from '@perennial/definitions/platform/approval/activities';
 
 /** Approvals without a store: a signature is who made it, and one whose name begins with `no` rejects. */
 export const signedByName: ApprovalActivities = {

@@ -1,9 +1,9 @@
 /** A site whose database is queried from this process, as the worker would. */
 import { readFileSync } from 'node:fs';
 import { runBatch } from '@perennial/connectors/gateway/batch';
-import { figuresAt, settingOf } from '@perennial/features/bi/actions/query';
-import { tryMapping } from '@perennial/features/bi/actions/try-mapping';
-import { readMapping } from '@perennial/features/bi/rules/mapping';
+import { figuresAt, settingOf } from '@perennial/features/prevention/bi/actions/query';
+import { tryMapping } from '@perennial/features/prevention/bi/actions/try-mapping';
+import { readMapping } from '@perennial/features/prevention/bi/rules/mapping';
 import { parse } from 'yaml';
 
 export const demoMapping = readFileSync(

@@ -1,5 +1,5 @@
 /** Opaque S/MIME (RFC 8551, RFC 5652). The signature is not checked, and so does not verify the sender. */
-import { maxMailBytes } from '@perennial/domain/channel/kinds/email';
+import { maxMailBytes } from '@perennial/domain/desk/channel/kinds/email';
 import { Constructed, fromBER, ObjectIdentifier, OctetString } from 'asn1js';
 import { ClosedContainer } from './port.ts';
 

@@ -6,9 +6,9 @@ import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Approval, ApprovalDetail, SignatureManifest } from '@perennial/client/client';
 import { briefIn, requestIn, summaryText, titleIn } from '@perennial/compose/summary/read';
 import { oneLine } from '@perennial/domain/text/rules';
-import { accountChangeMessages } from '@perennial/messages/account-change';
-import { confirmationMessages } from '@perennial/messages/confirmation';
-import { signerMessages } from '@perennial/messages/signers';
+import { accountChangeMessages } from '@perennial/messages/platform/account-change';
+import { confirmationMessages } from '@perennial/messages/platform/confirmation';
+import { signerMessages } from '@perennial/messages/platform/signers';
 
 const missingText = ({ missing }: Approval): string =>
   missing.map(({ count, role }) => `${count} ${named('role', role)}`).join(', ');

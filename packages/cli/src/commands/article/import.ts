@@ -2,7 +2,7 @@
 import { basename, resolve } from 'node:path';
 import type { Cli } from '@perennial/cli-kit/cli';
 import { causeOf, usage } from '@perennial/cli-kit/failure';
-import type { ArticleContent } from '@perennial/domain/article/rules';
+import type { ArticleContent } from '@perennial/domain/desk/article/rules';
 import { progressBar } from '../ticket-import/progress.ts';
 import { listFiles } from './folder.ts';
 import { importedArticles } from './imported.ts';

@@ -1,6 +1,6 @@
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { choice } from '@perennial/cli-kit/options/common';
-import { visibilities } from '@perennial/domain/article/rules';
+import { visibilities } from '@perennial/domain/desk/article/rules';
 
 /** The converters are loaded on demand, so that every other command starts faster. */
 export const addArticleImport: AddCommands = (parent, cli) => {

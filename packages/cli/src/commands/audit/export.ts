@@ -6,7 +6,7 @@ import { cannotWrite } from '@perennial/cli-kit/files/write';
 import { targetOf } from '@perennial/cli-kit/http/api';
 import { open } from '@perennial/cli-kit/http/send';
 import { t } from '@perennial/cli-kit/language';
-import { untar } from '@perennial/features/audit/bundle/untar';
+import { untar } from '@perennial/features/platform/audit/bundle/untar';
 
 /** Unpacks an evidence bundle into a new or empty folder. Writes nothing unless the whole archive arrived. */
 export const exportBundle = async (

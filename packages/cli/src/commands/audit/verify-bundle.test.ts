@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { aBundle } from '@perennial/domain/audit/bundle/testing/a-bundle';
+import { aBundle } from '@perennial/domain/platform/audit/bundle/testing/a-bundle';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { terminal } from '../../testing/terminal.ts';
 

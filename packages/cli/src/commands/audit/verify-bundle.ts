@@ -4,7 +4,7 @@ import type { Cli } from '@perennial/cli-kit/cli';
 import { CliFailure, exitCode, usage } from '@perennial/cli-kit/failure';
 import { t } from '@perennial/cli-kit/language';
 import { joined, labelled, lines } from '@perennial/cli-kit/output/format';
-import { restoreLines, type Trusted, verifyBundle } from '@perennial/domain/audit/bundle/verify';
+import { restoreLines, type Trusted, verifyBundle } from '@perennial/domain/platform/audit/bundle/verify';
 
 /** Verifies a bundle offline. Exit code 1: it is invalid. Exit code 2: it cannot be checked. */
 export const verifyFolder = (cli: Cli, folder: string, trusted: Trusted): void => {

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { checkCalendar } from '@perennial/domain/calendar/check';
+import { checkCalendar } from '@perennial/domain/contracts/calendar/check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { anImpact, anImpactItem, aRun } from '../../testing/contracts.ts';

@@ -2,7 +2,7 @@ import { inLanguage, locale, t } from '@perennial/cli-kit/language';
 import { joined, paragraphs, section, versioned } from '@perennial/cli-kit/output/format';
 import { facts, type Heading, heading, type Row, table } from '@perennial/cli-kit/output/table';
 import type { Calendar, CalendarDetail, CalendarResult, HolidayResult } from '@perennial/client/client';
-import { weekdays } from '@perennial/domain/calendar/rules';
+import { weekdays } from '@perennial/domain/contracts/calendar/rules';
 import { weekdayName } from '@perennial/messages/format/time';
 import { startedRunText } from '../run/render.ts';
 

@@ -1,4 +1,4 @@
-import { changeStepBodies } from '@perennial/domain/change/schema';
+import { changeStepBodies } from '@perennial/domain/delivery/change/schema';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { terminal } from '../../testing/terminal.ts';

@@ -6,8 +6,8 @@ import { type BodyOptions, bodyOptions, keysOf, required } from '@perennial/cli-
 import { pagedCommand, parsed } from '@perennial/cli-kit/options/common';
 import { barSeparated, checkResult, unchecked } from '@perennial/cli-kit/options/parse';
 import type { Change } from '@perennial/client/client';
-import { changeKinds, riskClasses, rollbackResults } from '@perennial/domain/change/rules';
-import type { PostedChangeStep } from '@perennial/domain/change/schema';
+import { changeKinds, riskClasses, rollbackResults } from '@perennial/domain/delivery/change/rules';
+import type { PostedChangeStep } from '@perennial/domain/delivery/change/schema';
 import { noticesTable } from '../change-notice/index.ts';
 import { changeSheet, changesTable } from './render.ts';
 

@@ -2,7 +2,7 @@ import { usage } from '@perennial/cli-kit/failure';
 import type { NamedFile } from '@perennial/cli-kit/http/send';
 import { locale } from '@perennial/cli-kit/language';
 import { labelled } from '@perennial/cli-kit/output/format';
-import { checkContract, contractFaults } from '@perennial/domain/contract/check';
+import { checkContract, contractFaults } from '@perennial/domain/contracts/contract/check';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import { localize } from '@perennial/messages/localize';
 import { decodeText } from '@perennial/tabular/decode';

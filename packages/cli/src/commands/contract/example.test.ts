@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { checkContract } from '@perennial/domain/contract/check';
+import { checkContract } from '@perennial/domain/contracts/contract/check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { inForceAt } from './example.ts';

@@ -1,4 +1,4 @@
-import { moveExample } from '@perennial/domain/contract/move-example';
+import { moveExample } from '@perennial/domain/contracts/contract/move-example';
 import { dateAt } from '@perennial/domain/time/dates';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 

@@ -28,7 +28,7 @@ export const addContracts: AddCommands = (program, cli) => {
       const checked = checkFile(await readUpload(cli, file), options);
       if ('errors' in checked) throw invalidFile(cli, file, await localFaults(cli, checked.errors));
       const terms = checked.contract;
-      const { contractWarnings } = await import('@perennial/domain/contract/warnings');
+      const { contractWarnings } = await import('@perennial/domain/contracts/contract/warnings');
       const warnings = await localFaults(cli, contractWarnings(terms));
       cli.printResult(
         {

@@ -4,7 +4,7 @@ import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { pageColumns, widthOf } from '@perennial/cli-kit/output/fit';
-import { registers } from '@perennial/domain/register/schema';
+import { registers } from '@perennial/domain/customers/register/schema';
 import { aBody } from '@perennial/features/testing/tenant';
 import { openWorld, type World } from '@perennial/features/testing/world';
 import { afterAll, beforeAll, expect, test } from 'vitest';

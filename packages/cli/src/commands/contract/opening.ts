@@ -7,7 +7,7 @@ import { withReason } from '@perennial/cli-kit/options/reason';
 import { labelled, lines } from '@perennial/cli-kit/output/format';
 import type { OpeningPosition } from '@perennial/client/client';
 import { openingFacts } from '@perennial/compose/opening';
-import type { OpeningInput } from '@perennial/domain/opening/schema';
+import type { OpeningInput } from '@perennial/domain/contracts/opening/schema';
 
 const minorUnits = (text: string): number => {
   if (/^-?\d+$/.test(text)) return Number(text);

@@ -6,7 +6,7 @@ import { withReason } from '@perennial/cli-kit/options/reason';
 import { joined, labelled, lines, paragraphs } from '@perennial/cli-kit/output/format';
 import { grid } from '@perennial/cli-kit/output/table';
 import type { PlanAmendment } from '@perennial/client/client';
-import { onboardingMessages } from '@perennial/messages/onboarding';
+import { onboardingMessages } from '@perennial/messages/customers/onboarding';
 import { diffTable } from './diff.ts';
 
 const texts = () => onboardingMessages(locale());

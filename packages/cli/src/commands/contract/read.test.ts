@@ -1,4 +1,4 @@
-import { checkContract } from '@perennial/domain/contract/check';
+import { checkContract } from '@perennial/domain/contracts/contract/check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { anImpact, aRun } from '../../testing/contracts.ts';

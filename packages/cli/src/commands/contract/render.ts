@@ -10,7 +10,7 @@ import type {
   ContractVersion,
 } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
-import { concessionMessages } from '@perennial/messages/concession';
+import { concessionMessages } from '@perennial/messages/contracts/concession';
 import { impactText, startedRunText } from '../run/render.ts';
 import { diffTable } from './diff.ts';
 

@@ -5,12 +5,12 @@ import { formatMoney, joined, labelled, paragraphs } from '@perennial/cli-kit/ou
 import { facts, heading, type Row, table } from '@perennial/cli-kit/output/table';
 import type { CreditClause, ServiceHours, SlaTarget } from '@perennial/client/client';
 import { bandText, paymentFacts, reminderText } from '@perennial/compose/contract-terms';
-import { currencyOf } from '@perennial/domain/contract/currency';
-import { formatDuration as formatTerm } from '@perennial/domain/contract/duration/format';
-import { isEntered } from '@perennial/domain/contract/entered';
-import { serviceKeys } from '@perennial/domain/entitlement/rules';
-import { levels } from '@perennial/domain/ticket/rules';
-import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { currencyOf } from '@perennial/domain/contracts/contract/currency';
+import { formatDuration as formatTerm } from '@perennial/domain/contracts/contract/duration/format';
+import { isEntered } from '@perennial/domain/contracts/contract/entered';
+import { serviceKeys } from '@perennial/domain/contracts/entitlement/rules';
+import { levels } from '@perennial/domain/desk/ticket/rules';
+import { contractTermsMessages } from '@perennial/messages/contracts/contract-terms';
 import { label } from '@perennial/messages/labels';
 import { feeBasis, feeShare } from '../report/metrics.ts';
 import { feeOf, identityOf, type Terms } from './render.ts';

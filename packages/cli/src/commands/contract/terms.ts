@@ -2,7 +2,7 @@ import type { AddCommands } from '@perennial/cli-kit/cli';
 import { locale } from '@perennial/cli-kit/language';
 import { lines } from '@perennial/cli-kit/output/format';
 import { grid } from '@perennial/cli-kit/output/table';
-import { onboardingMessages } from '@perennial/messages/onboarding';
+import { onboardingMessages } from '@perennial/messages/customers/onboarding';
 import { amendmentText, requireApplied } from './plans.ts';
 
 export const addServiceTerms: AddCommands = (contract, cli) => {

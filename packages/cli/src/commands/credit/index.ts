@@ -4,7 +4,7 @@ import { usage } from '@perennial/cli-kit/failure';
 import { t } from '@perennial/cli-kit/language';
 import { pagedCommand, parsed } from '@perennial/cli-kit/options/common';
 import { withRequiredReason } from '@perennial/cli-kit/options/reason';
-import { creditCommands, creditStates } from '@perennial/domain/credit/rules';
+import { creditCommands, creditStates } from '@perennial/domain/contracts/credit/rules';
 import { creditSheet, creditsTable } from './render.ts';
 
 const states = (text: string): string => {

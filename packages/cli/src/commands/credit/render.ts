@@ -12,7 +12,7 @@ import {
 import { dueText } from '@perennial/cli-kit/output/live';
 import { facts, heading, table } from '@perennial/cli-kit/output/table';
 import type { Credit, CreditDetail } from '@perennial/client/client';
-import { concessionMessages } from '@perennial/messages/concession';
+import { concessionMessages } from '@perennial/messages/contracts/concession';
 import { baseText, overrunText } from '../contract/sheet.ts';
 
 const stateText = (state: Credit['state'], isDisputed = false): string =>

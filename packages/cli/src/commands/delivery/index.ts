@@ -6,7 +6,7 @@ import { requireReason } from '@perennial/cli-kit/options/reason';
 import { labelled } from '@perennial/cli-kit/output/format';
 import { wideTable } from '@perennial/cli-kit/output/table';
 import type { Delivery } from '@perennial/client/client';
-import { noticeChannels } from '@perennial/domain/notice/rules';
+import { noticeChannels } from '@perennial/domain/platform/notice/rules';
 
 const deliveriesTable = (deliveries: Delivery[]): string =>
   wideTable(

@@ -4,9 +4,9 @@ import { time } from '@perennial/cli-kit/options/common';
 import { table } from '@perennial/cli-kit/output/table';
 import type { EntitlementUse } from '@perennial/client/client';
 import { recalculationLines } from '@perennial/compose/recalculation';
-import { formatDuration as formatTerm } from '@perennial/domain/contract/duration/format';
+import { formatDuration as formatTerm } from '@perennial/domain/contracts/contract/duration/format';
+import { recalculationMessages } from '@perennial/messages/contracts/recalculation';
 import { label } from '@perennial/messages/labels';
-import { recalculationMessages } from '@perennial/messages/recalculation';
 
 type Use = Pick<
   EntitlementUse,

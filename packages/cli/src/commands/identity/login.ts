@@ -5,7 +5,7 @@ import { CliFailure, exitCode, usage } from '@perennial/cli-kit/failure';
 import { type Reply, send } from '@perennial/cli-kit/http/send';
 import { t } from '@perennial/cli-kit/language';
 import { choice } from '@perennial/cli-kit/options/common';
-import { type CodeChannel, codeChannels } from '@perennial/domain/people/sign-in';
+import { type CodeChannel, codeChannels } from '@perennial/domain/platform/people/sign-in';
 import { withBrowser } from './login-oidc.ts';
 
 type SignIn = Reply<{ token?: string; twoFactorRedirect?: boolean }>;

@@ -1,6 +1,6 @@
-import { mayCall, mayCommand, procedures } from '@perennial/domain/access/rules';
+import { commandNames } from '@perennial/domain/desk/ticket/rules';
+import { mayCall, mayCommand, procedures } from '@perennial/domain/platform/access/rules';
 import { roles } from '@perennial/domain/scope/rules';
-import { commandNames } from '@perennial/domain/ticket/rules';
 import { expect, test } from 'vitest';
 import { terminal } from '../../testing/terminal.ts';
 

@@ -2,7 +2,7 @@ import type { AddCommands } from '@perennial/cli-kit/cli';
 import { named, t } from '@perennial/cli-kit/language';
 import { joined, lines, paragraphs } from '@perennial/cli-kit/output/format';
 import { grid, heading } from '@perennial/cli-kit/output/table';
-import { accessMatrix } from '@perennial/domain/access/matrix';
+import { accessMatrix } from '@perennial/domain/platform/access/matrix';
 import { isCustomerRole, type Role, roles } from '@perennial/domain/scope/rules';
 
 /** All roles side by side leave two characters for each. */

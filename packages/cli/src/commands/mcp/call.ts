@@ -3,9 +3,9 @@ import { createHash, randomUUID } from 'node:crypto';
 import type { Connection } from '@perennial/cli-kit/connection/resolve';
 import { causeOf } from '@perennial/cli-kit/failure';
 import { type Client, createClient, type Me } from '@perennial/client/client';
-import { mcpRequestPrefix } from '@perennial/domain/audit/mcp';
+import { mcpRequestPrefix } from '@perennial/domain/platform/audit/mcp';
 import { dateAt } from '@perennial/domain/time/dates';
-import { mcpMessages } from '@perennial/messages/mcp';
+import { mcpMessages } from '@perennial/messages/desk/mcp';
 import type { Locale } from '@perennial/messages/translate';
 
 export type ServerOptions = { connection: () => Connection; locale: Locale; now: () => number };

@@ -1,8 +1,8 @@
 /** The tools against intake itself, driven by the SDK's client. test/e2e/journeys/mcp.test.ts runs the installed command. */
 import { Client, InMemoryTransport } from '@modelcontextprotocol/client';
-import { registers } from '@perennial/domain/register/schema';
-import { stepYear } from '@perennial/features/contract-year/actions/step';
-import { type Desk, openDesk } from '@perennial/features/ticket/api/testing/desk';
+import { registers } from '@perennial/domain/customers/register/schema';
+import { stepYear } from '@perennial/features/customers/contract-year/actions/step';
+import { type Desk, openDesk } from '@perennial/features/desk/ticket/api/testing/desk';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';

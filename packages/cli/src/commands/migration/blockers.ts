@@ -4,8 +4,8 @@ import { locale, named, t } from '@perennial/cli-kit/language';
 import { joined, labelled, lines } from '@perennial/cli-kit/output/format';
 import { heading } from '@perennial/cli-kit/output/table';
 import type { Migration, MigrationBlocker } from '@perennial/client/client';
-import { blockedCleanUp } from '@perennial/domain/migration/run/abort/rules';
-import { unmigratedFinding } from '@perennial/domain/migration/run/rules';
+import { blockedCleanUp } from '@perennial/domain/delivery/migration/run/abort/rules';
+import { unmigratedFinding } from '@perennial/domain/delivery/migration/run/rules';
 import { labelOrId } from '@perennial/messages/labels';
 
 export const blockerText = ({ step, table, reason }: MigrationBlocker): string => {

@@ -8,15 +8,15 @@ import { type CliFailure, usage } from '@perennial/cli-kit/failure';
 import { decode, invalidFile, localFaults, readDocument } from '@perennial/cli-kit/files/read';
 import { writeOut } from '@perennial/cli-kit/files/write';
 import { t } from '@perennial/cli-kit/language';
+import { draftPlan } from '@perennial/domain/delivery/migration/draft/draft';
+import { draftFromMapping, type MappingFile } from '@perennial/domain/delivery/migration/draft/from-mapping';
+import { selectTables } from '@perennial/domain/delivery/migration/draft/select';
+import { withSuggestedEncodings } from '@perennial/domain/delivery/migration/draft/text-settings';
+import type { ConnectionName, Encoding, Source } from '@perennial/domain/delivery/migration/plan/rules';
+import { isFileKind } from '@perennial/domain/delivery/migration/plan/source-kind';
+import type { SchemaInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { selectionOf } from '@perennial/domain/delivery/migration/target/selection';
 import { nearest } from '@perennial/domain/input/nearest';
-import { draftPlan } from '@perennial/domain/migration/draft/draft';
-import { draftFromMapping, type MappingFile } from '@perennial/domain/migration/draft/from-mapping';
-import { selectTables } from '@perennial/domain/migration/draft/select';
-import { withSuggestedEncodings } from '@perennial/domain/migration/draft/text-settings';
-import type { ConnectionName, Encoding, Source } from '@perennial/domain/migration/plan/rules';
-import { isFileKind } from '@perennial/domain/migration/plan/source-kind';
-import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
-import { selectionOf } from '@perennial/domain/migration/target/selection';
 import { uploadFiles } from './uploads.ts';
 
 type Options = Record<Side, string> &

@@ -5,7 +5,7 @@ import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
 import { labelled, lines, paragraphs } from '@perennial/cli-kit/output/format';
 import { addWatch } from '@perennial/cli-kit/output/live';
 import { heading } from '@perennial/cli-kit/output/table';
-import { runStates } from '@perennial/domain/migration/run/rules';
+import { runStates } from '@perennial/domain/delivery/migration/run/rules';
 import { addApprove, nextApproval } from '../approval/approve.ts';
 import { addMigrateInit } from './init.ts';
 import { addLaterWrites } from './later-writes.ts';
@@ -22,7 +22,7 @@ export const addMigrations: AddCommands = (program, cli) => {
   const migrate = program.command('migrate');
   const command = (name: string) => migrate.command(name).argument('<no>');
   const plans = planFiles(cli, {
-    loadParser: async () => (await import('@perennial/domain/migration/plan/read')).parsePlan,
+    loadParser: async () => (await import('@perennial/domain/delivery/migration/plan/read')).parsePlan,
     check: (file) => intake.post('/v1/migrations/check', { file }),
     create: (file, idempotencyKey) => intake.post('/v1/migrations', { file, idempotencyKey }),
   });

@@ -1,7 +1,7 @@
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { choice } from '@perennial/cli-kit/options/common';
-import { encodings } from '@perennial/domain/migration/plan/rules';
-import { sourceKinds } from '@perennial/domain/migration/plan/source-kind';
+import { encodings } from '@perennial/domain/delivery/migration/plan/rules';
+import { sourceKinds } from '@perennial/domain/delivery/migration/plan/source-kind';
 
 export const addMigrateInit: AddCommands = (migrate, cli) => {
   migrate

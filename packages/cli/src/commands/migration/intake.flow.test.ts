@@ -2,8 +2,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { HeldRow } from '@perennial/domain/migration/job/rules';
-import { aPlan } from '@perennial/domain/migration/testing/a-migration';
+import type { HeldRow } from '@perennial/domain/delivery/migration/job/rules';
+import { aPlan } from '@perennial/domain/delivery/migration/testing/a-migration';
 import { type MigrationWorld, openMigrationWorld } from '@perennial/features/testing/migration-world';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';

@@ -8,7 +8,7 @@ import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
 import { formatTime } from '@perennial/cli-kit/output/format';
 import { heading, table } from '@perennial/cli-kit/output/table';
 import type { LaterWrite } from '@perennial/client/client';
-import { laterWriteStates } from '@perennial/domain/migration/back/rules';
+import { laterWriteStates } from '@perennial/domain/delivery/migration/back/rules';
 import { rejectionText } from './quarantine.ts';
 
 const changeText = ({ row, key }: LaterWrite): string => {

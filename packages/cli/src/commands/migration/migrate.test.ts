@@ -1,12 +1,12 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { textHash } from '@perennial/domain/hash/text';
-import { planHash } from '@perennial/domain/migration/plan/hash';
-import { parsePlan } from '@perennial/domain/migration/plan/read';
-import { reportText } from '@perennial/domain/migration/report/hash';
-import { aReport } from '@perennial/domain/migration/report/testing/a-run';
-import { aPlan, fresh, legacy } from '@perennial/domain/migration/testing/a-migration';
+import { planHash } from '@perennial/domain/delivery/migration/plan/hash';
+import { parsePlan } from '@perennial/domain/delivery/migration/plan/read';
+import { reportText } from '@perennial/domain/delivery/migration/report/hash';
+import { aReport } from '@perennial/domain/delivery/migration/report/testing/a-run';
+import { aPlan, fresh, legacy } from '@perennial/domain/delivery/migration/testing/a-migration';
+import { textHash } from '@perennial/domain/platform/hash/text';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { type ApiDouble, apiDouble, type Reply } from '../../testing/api-double.ts';

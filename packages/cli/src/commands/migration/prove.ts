@@ -11,9 +11,9 @@ import {
 } from '@perennial/cli-kit/output/format';
 import { heading, table } from '@perennial/cli-kit/output/table';
 import type { MigrationReport, Proof, ProofCoverage } from '@perennial/client/client';
-import { textHash } from '@perennial/domain/hash/text';
-import { accountsOf } from '@perennial/domain/migration/accounts/rules';
-import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import { accountsOf } from '@perennial/domain/delivery/migration/accounts/rules';
+import { textHash } from '@perennial/domain/platform/hash/text';
+import { canonicalize } from '@perennial/domain/platform/signature/canonicalize';
 
 type NameOf<Code> = Code extends `migration.claim.${infer Name}` ? Name : never;
 

@@ -8,7 +8,7 @@ import { requireReason } from '@perennial/cli-kit/options/reason';
 import { labelled, lines } from '@perennial/cli-kit/output/format';
 import { table } from '@perennial/cli-kit/output/table';
 import type { QuarantinedRow, Rejection } from '@perennial/client/client';
-import { heldRowStates } from '@perennial/domain/migration/row/rules';
+import { heldRowStates } from '@perennial/domain/delivery/migration/row/rules';
 import { retryHint } from './blockers.ts';
 import { rehearsalOf } from './render.ts';
 

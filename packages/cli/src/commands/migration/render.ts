@@ -11,10 +11,10 @@ import {
 } from '@perennial/cli-kit/output/format';
 import { facts, grid, table } from '@perennial/cli-kit/output/table';
 import type { Cutover, Migration, MigrationCheck, MigrationDetail, Throttle } from '@perennial/client/client';
-import { maxListedTables, notableFirst } from '@perennial/domain/migration/progress/notable';
-import { showsRehearsal } from '@perennial/domain/migration/run/load/rules';
-import { cleanUpText } from '@perennial/messages/abort';
-import { reloadMessages, replacedCounts } from '@perennial/messages/reload';
+import { maxListedTables, notableFirst } from '@perennial/domain/delivery/migration/progress/notable';
+import { showsRehearsal } from '@perennial/domain/delivery/migration/run/load/rules';
+import { cleanUpText } from '@perennial/messages/delivery/abort';
+import { reloadMessages, replacedCounts } from '@perennial/messages/delivery/reload';
 import { blockersSheet, blockerText } from './blockers.ts';
 
 /** Only GET returns the additional fields. */

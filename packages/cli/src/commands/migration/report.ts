@@ -8,10 +8,10 @@ import { locale, t } from '@perennial/cli-kit/language';
 import { choice } from '@perennial/cli-kit/options/common';
 import { labelled, lines } from '@perennial/cli-kit/output/format';
 import type { MigrationReport } from '@perennial/client/client';
-import type { JsonValue } from '@perennial/domain/audit/rules';
-import { textHash } from '@perennial/domain/hash/text';
-import { differencesOf } from '@perennial/domain/migration/report/differences';
-import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import { differencesOf } from '@perennial/domain/delivery/migration/report/differences';
+import type { JsonValue } from '@perennial/domain/platform/audit/rules';
+import { textHash } from '@perennial/domain/platform/hash/text';
+import { canonicalize } from '@perennial/domain/platform/signature/canonicalize';
 import { type ClaimName, storedReport } from './prove.ts';
 
 type Verdict = { genuine: boolean; judged: ClaimName; detail: string };

@@ -5,7 +5,7 @@ import type { Reply } from '@perennial/cli-kit/http/send';
 import { causedBy, integer } from '@perennial/cli-kit/options/common';
 import { withRequiredReason } from '@perennial/cli-kit/options/reason';
 import type { Migration } from '@perennial/client/client';
-import type { MigrationCommandName } from '@perennial/domain/migration/run/commands/rules';
+import type { MigrationCommandName } from '@perennial/domain/delivery/migration/run/commands/rules';
 import { migrationSheet } from './render.ts';
 
 /** Sends one retry for each blocked table. */

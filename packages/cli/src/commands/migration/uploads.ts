@@ -8,7 +8,7 @@ import { t } from '@perennial/cli-kit/language';
 import { lines } from '@perennial/cli-kit/output/format';
 import { table } from '@perennial/cli-kit/output/table';
 import type { MigrationUpload } from '@perennial/client/client';
-import { sendInParts } from '@perennial/domain/migration/upload/parts';
+import { sendInParts } from '@perennial/domain/delivery/migration/upload/parts';
 
 const filesTable = (files: MigrationUpload[]): string =>
   table(

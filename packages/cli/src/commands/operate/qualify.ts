@@ -11,7 +11,7 @@ export const addQualify: AddCommands = (program, cli) => {
     .option('--tester <name>')
     .action(async ({ out, tester }) => {
       const { qualify } = await import('@perennial/operator/qualify/qualify');
-      const text = (await import('@perennial/messages/qualify')).qualifyMessages(locale());
+      const text = (await import('@perennial/messages/platform/qualify')).qualifyMessages(locale());
       const options = { ...runOptions(cli), intake: cli.flags.intake, out, tester };
       const report = await qualify(options, ({ no, name, result, error }) =>
         options.log(labelled(`${no} ${text(name)}`, text(result), error)),

@@ -39,7 +39,10 @@ export const addVendor: AddCommands = (program, cli) => {
     .option('--small-team')
     .action(async (options) => {
       const { checkOptions } = await import('@perennial/cli-kit/options/check');
-      const given = checkOptions((await import('@perennial/domain/vendor/schema')).newVendor, options);
+      const given = checkOptions(
+        (await import('@perennial/domain/platform/vendor/schema')).newVendor,
+        options,
+      );
       const { initVendor } = await import('@perennial/operator/vendor/init');
       cli.printResult(await initVendor(await target(), given), (result) => {
         const { created, vendor, adminEmail: email } = result;
@@ -57,7 +60,7 @@ export const addVendor: AddCommands = (program, cli) => {
     .action(async (options) => {
       const { checkOptions } = await import('@perennial/cli-kit/options/check');
       const given = checkOptions(
-        (await import('@perennial/domain/vendor/schema')).adminRecovery,
+        (await import('@perennial/domain/platform/vendor/schema')).adminRecovery,
         await withRequiredReason(cli, options),
       );
       const { recoverAdmin } = await import('@perennial/operator/vendor/recover-admin');

@@ -6,7 +6,7 @@ import { locale, t } from '@perennial/cli-kit/language';
 import { choice, periodCommand } from '@perennial/cli-kit/options/common';
 import { joined } from '@perennial/cli-kit/output/format';
 import { table } from '@perennial/cli-kit/output/table';
-import { markKinds, verdicts } from '@perennial/domain/oversight/rules';
+import { markKinds, verdicts } from '@perennial/domain/platform/oversight/rules';
 import { label } from '@perennial/messages/labels';
 
 const sampleTable = ({ tickets }: Queried<'reports.oversight'>): string =>

@@ -7,7 +7,7 @@ import { formatTime, joined, labelled } from '@perennial/cli-kit/output/format';
 import { grid, type Heading, heading } from '@perennial/cli-kit/output/table';
 import type { EarlierErasureChange, ErasureItem, ErasurePreview } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
-import { erasureMessages } from '@perennial/messages/erasure';
+import { erasureMessages } from '@perennial/messages/platform/erasure';
 
 const reviewSheet = ({ items }: { items: ErasureItem[] }): string => {
   const e = erasureMessages(locale());

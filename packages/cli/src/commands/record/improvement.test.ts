@@ -1,6 +1,6 @@
-import { improvement } from '@perennial/domain/improvement/record';
-import { reviewBody } from '@perennial/domain/oversight/schema';
-import { createBody, updateBody } from '@perennial/domain/record/schema';
+import { improvement } from '@perennial/domain/contracts/improvement/record';
+import { reviewBody } from '@perennial/domain/platform/oversight/schema';
+import { createBody, updateBody } from '@perennial/domain/platform/record/schema';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { terminal } from '../../testing/terminal.ts';

@@ -8,7 +8,7 @@ import { decimal, yesNo } from '@perennial/cli-kit/options/parse';
 import { fit } from '@perennial/cli-kit/output/fit';
 import { formatTime } from '@perennial/cli-kit/output/format';
 import { grid, heading } from '@perennial/cli-kit/output/table';
-import { labelOf, type StandardType, statesOf, textOf } from '@perennial/domain/record/define';
+import { labelOf, type StandardType, statesOf, textOf } from '@perennial/domain/platform/record/define';
 import { oneLine } from '@perennial/domain/text/rules';
 import { standardTypes } from '@perennial/features/record-types';
 

@@ -2,8 +2,8 @@ import type { Cli } from '@perennial/cli-kit/cli';
 import { CliFailure, exitCode, unlessNotFound } from '@perennial/cli-kit/failure';
 import { t } from '@perennial/cli-kit/language';
 import { checkOptions } from '@perennial/cli-kit/options/check';
-import { standardHead } from '@perennial/domain/contract/standard';
-import { newCustomer } from '@perennial/domain/register/new-customer';
+import { standardHead } from '@perennial/domain/contracts/contract/standard';
+import { newCustomer } from '@perennial/domain/customers/register/new-customer';
 import { dateAt } from '@perennial/domain/time/dates';
 import { registerOf } from './rows.ts';
 

@@ -3,7 +3,7 @@ import type { AddCommands } from '@perennial/cli-kit/cli';
 import { locale } from '@perennial/cli-kit/language';
 import { choice } from '@perennial/cli-kit/options/common';
 import { grid, heading } from '@perennial/cli-kit/output/table';
-import { workbookTemplate } from '@perennial/messages/onboarding';
+import { workbookTemplate } from '@perennial/messages/customers/onboarding';
 import { addHeldCustomers } from './held.ts';
 import { importRegister, registerImportCommand } from './import.ts';
 import { createdText } from './rows.ts';

@@ -1,6 +1,6 @@
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { printExample } from '@perennial/cli-kit/files/example';
-import type { RegisterName } from '@perennial/domain/register/schema';
+import type { RegisterName } from '@perennial/domain/customers/register/schema';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { registerArgument } from './names.ts';
 

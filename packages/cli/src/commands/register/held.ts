@@ -5,7 +5,7 @@ import { requireReason } from '@perennial/cli-kit/options/reason';
 import { lines } from '@perennial/cli-kit/output/format';
 import { grid, heading } from '@perennial/cli-kit/output/table';
 import type { HeldCustomer, ReleasedCustomer } from '@perennial/client/client';
-import { onboardingMessages } from '@perennial/messages/onboarding';
+import { onboardingMessages } from '@perennial/messages/customers/onboarding';
 
 const heldTable = (items: HeldCustomer[]): string => {
   const o = onboardingMessages(locale());

@@ -8,7 +8,7 @@ import { withReason } from '@perennial/cli-kit/options/reason';
 import { formatMoney, formatTime, labelled, lines, section } from '@perennial/cli-kit/output/format';
 import { grid, heading } from '@perennial/cli-kit/output/table';
 import type { ImportedCustomer, RegisterImport } from '@perennial/client/client';
-import { onboardingMessages } from '@perennial/messages/onboarding';
+import { onboardingMessages } from '@perennial/messages/customers/onboarding';
 
 const customersText = (customers: ImportedCustomer[]): string => {
   const o = onboardingMessages(locale());

@@ -2,7 +2,7 @@
 
 import { Argument } from '@commander-js/extra-typings';
 import { keysOf } from '@perennial/cli-kit/options/body';
-import type { RegisterName } from '@perennial/domain/register/schema';
+import type { RegisterName } from '@perennial/domain/customers/register/schema';
 
 const names = {
   customers: true,

@@ -1,7 +1,7 @@
 import type { Cli } from '@perennial/cli-kit/cli';
 import { type Page, request } from '@perennial/cli-kit/http/api';
 import { t } from '@perennial/cli-kit/language';
-import type { RegisterName, registers } from '@perennial/domain/register/schema';
+import type { RegisterName, registers } from '@perennial/domain/customers/register/schema';
 
 export type RegisterInput<Name extends RegisterName> = (typeof registers)[Name]['_input'];
 

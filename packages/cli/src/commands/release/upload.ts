@@ -5,7 +5,7 @@ import type { Cli } from '@perennial/cli-kit/cli';
 import { causeOf, usage } from '@perennial/cli-kit/failure';
 import { t } from '@perennial/cli-kit/language';
 import type { ArtefactUpload } from '@perennial/client/client';
-import { artefactLimits } from '@perennial/domain/release/rules';
+import { artefactLimits } from '@perennial/domain/delivery/release/rules';
 
 export const hashOfFile = async (cli: Cli, name: string): Promise<string> => {
   const hash = createHash('sha256');

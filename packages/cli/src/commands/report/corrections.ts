@@ -4,7 +4,7 @@ import { requireReason } from '@perennial/cli-kit/options/reason';
 import { lines } from '@perennial/cli-kit/output/format';
 import type { SignedReport } from '@perennial/client/client';
 import { differenceLines, standingTitle } from '@perennial/compose/correction';
-import { correctionMessages } from '@perennial/messages/correction';
+import { correctionMessages } from '@perennial/messages/customers/correction';
 
 const verdictOf = ({ report, differences, correction }: SignedReport, currency: string): string => {
   const c = correctionMessages(locale());

@@ -4,7 +4,7 @@ import { formatOf, reportFormats, reportSaved } from '@perennial/cli-kit/files/w
 import { download, query } from '@perennial/cli-kit/http/reporting';
 import { locale, t } from '@perennial/cli-kit/language';
 import { choice, periodCommand } from '@perennial/cli-kit/options/common';
-import { metricIds } from '@perennial/domain/metrics/rules';
+import { metricIds } from '@perennial/domain/contracts/metrics/rules';
 import { addOversight } from '../oversight/index.ts';
 import { addCorrections } from './corrections.ts';
 import { evidenceSheet, metricsSheet } from './metrics.ts';

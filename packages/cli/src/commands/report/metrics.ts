@@ -4,10 +4,10 @@ import { formatDuration, formatMoney, formatTime, lines, paragraphs } from '@per
 import { type Heading, type Row, table } from '@perennial/cli-kit/output/table';
 import { ticketFigureText } from '@perennial/compose/coverage';
 import { unmeasuredLines } from '@perennial/compose/unmeasured';
-import { metrics } from '@perennial/domain/metrics/dictionary';
-import { percentText } from '@perennial/domain/metrics/percent';
-import type { MetricId } from '@perennial/domain/metrics/rules';
-import { arrows, type Measured, trendOf } from '@perennial/domain/metrics/trend';
+import { metrics } from '@perennial/domain/contracts/metrics/dictionary';
+import { percentText } from '@perennial/domain/contracts/metrics/percent';
+import type { MetricId } from '@perennial/domain/contracts/metrics/rules';
+import { arrows, type Measured, trendOf } from '@perennial/domain/contracts/metrics/trend';
 
 const metricValue = (metric: MetricId, value: number, currency?: string): string => {
   const { unit } = metrics[metric];

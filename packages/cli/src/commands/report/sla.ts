@@ -13,9 +13,9 @@ import {
 } from '@perennial/cli-kit/output/format';
 import { heading, type Row, wideTable } from '@perennial/cli-kit/output/table';
 import { coveredShare, gapsText, noneText, unmeasuredLines } from '@perennial/compose/unmeasured';
-import { levelsWithNothingDue } from '@perennial/domain/attainment/idle-levels';
-import { cuts } from '@perennial/domain/attainment/rules';
-import type { Coverage } from '@perennial/domain/coverage/rules';
+import { levelsWithNothingDue } from '@perennial/domain/contracts/attainment/idle-levels';
+import { cuts } from '@perennial/domain/contracts/attainment/rules';
+import type { Coverage } from '@perennial/domain/contracts/coverage/rules';
 import { entitlementsTable } from '../entitlement/index.ts';
 
 const attainmentOf = (pct: number | null, coverage?: Coverage): string =>

@@ -2,7 +2,7 @@ import type { AddCommands } from '@perennial/cli-kit/cli';
 import { t } from '@perennial/cli-kit/language';
 import { choice, integer } from '@perennial/cli-kit/options/common';
 import { table } from '@perennial/cli-kit/output/table';
-import { searchKinds } from '@perennial/domain/search/rules';
+import { searchKinds } from '@perennial/domain/platform/search/rules';
 
 export const addSearch: AddCommands = (program, cli) => {
   program

@@ -5,7 +5,7 @@ import { requireReason } from '@perennial/cli-kit/options/reason';
 import { formatTime } from '@perennial/cli-kit/output/format';
 import { table } from '@perennial/cli-kit/output/table';
 import type { SecurityEvent } from '@perennial/client/client';
-import { securityKinds, securityStates } from '@perennial/domain/security-event/rules';
+import { securityKinds, securityStates } from '@perennial/domain/platform/security-event/rules';
 
 const eventsTable = (events: SecurityEvent[]): string =>
   table(

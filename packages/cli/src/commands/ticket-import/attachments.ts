@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { causeOf } from '@perennial/cli-kit/failure';
 import { locateInside, maxFileBytes } from '@perennial/cli-kit/files/inside';
 import { isObject } from '@perennial/domain/input/is-object';
-import { type Entry, objectsIn, type Warn } from '@perennial/features/ticket-import/read/entry';
+import { type Entry, objectsIn, type Warn } from '@perennial/features/desk/ticket-import/read/entry';
 import { type Message, msg } from '@perennial/messages/message';
 
 /** `read` is called again for the upload, so that a batch does not hold its files in memory. */

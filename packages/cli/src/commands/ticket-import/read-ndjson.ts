@@ -1,12 +1,12 @@
 /** Reads tickets from NDJSON, one per line. */
 
 import { stat } from 'node:fs/promises';
+import type { ColumnMap } from '@perennial/domain/desk/ticket-import/column-map';
 import { isObject } from '@perennial/domain/input/is-object';
-import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
-import { valueMapper } from '@perennial/features/ticket-import/read/column-map';
-import { type Entry, objectsIn } from '@perennial/features/ticket-import/read/entry';
-import { readTime, type TimeOptions } from '@perennial/features/ticket-import/read/times';
-import { known, readRating } from '@perennial/features/ticket-import/read/values';
+import { valueMapper } from '@perennial/features/desk/ticket-import/read/column-map';
+import { type Entry, objectsIn } from '@perennial/features/desk/ticket-import/read/entry';
+import { readTime, type TimeOptions } from '@perennial/features/desk/ticket-import/read/times';
+import { known, readRating } from '@perennial/features/desk/ticket-import/read/values';
 import { type Message, msg } from '@perennial/messages/message';
 import { TableError } from '@perennial/tabular/error';
 import { openTextFile, type TextFile } from '@perennial/tabular/stream/text-file';

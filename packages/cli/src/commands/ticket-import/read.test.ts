@@ -1,11 +1,11 @@
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
-import type { Entry } from '@perennial/features/ticket-import/read/entry';
-import { fromJiraMarkup, fromZentaoMarkup } from '@perennial/features/ticket-import/read/markup';
-import { readTableTickets, type TableOptions } from '@perennial/features/ticket-import/read/read-table';
-import { readTime } from '@perennial/features/ticket-import/read/times';
+import type { ColumnMap } from '@perennial/domain/desk/ticket-import/column-map';
+import type { Entry } from '@perennial/features/desk/ticket-import/read/entry';
+import { fromJiraMarkup, fromZentaoMarkup } from '@perennial/features/desk/ticket-import/read/markup';
+import { readTableTickets, type TableOptions } from '@perennial/features/desk/ticket-import/read/read-table';
+import { readTime } from '@perennial/features/desk/ticket-import/read/times';
 import { afterAll, expect, test } from 'vitest';
 import { hashAttachments } from './attachments.ts';
 import { readNdjsonTickets } from './read-ndjson.ts';

@@ -7,7 +7,7 @@ import { t } from '@perennial/cli-kit/language';
 import { lines } from '@perennial/cli-kit/output/format';
 import type { FieldError, TicketImportResult } from '@perennial/client/client';
 import type { FieldFault } from '@perennial/domain/errors';
-import type { Warn } from '@perennial/features/ticket-import/read/entry';
+import type { Warn } from '@perennial/features/desk/ticket-import/read/entry';
 import { localized } from '@perennial/messages/localize';
 import { progressBar } from './progress.ts';
 

@@ -5,7 +5,7 @@ import { CliFailure } from '@perennial/cli-kit/failure';
 import { request } from '@perennial/cli-kit/http/api';
 import { parseJson } from '@perennial/cli-kit/json';
 import type { TicketImportResult } from '@perennial/client/client';
-import type { ImportDefaults } from '@perennial/domain/ticket-import/schema';
+import type { ImportDefaults } from '@perennial/domain/desk/ticket-import/schema';
 import type { PendingFile } from './attachments.ts';
 
 /** `json` is the ticket, already serialised to measure it. */

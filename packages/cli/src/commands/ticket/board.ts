@@ -5,8 +5,8 @@ import { named, t } from '@perennial/cli-kit/language';
 import { formatDuration, formatTime, joined, lines } from '@perennial/cli-kit/output/format';
 import { fitToScreen, hiddenRows, type LiveView, stateText } from '@perennial/cli-kit/output/live';
 import { wideTable } from '@perennial/cli-kit/output/table';
+import { isEnded } from '@perennial/domain/desk/ticket/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { isEnded } from '@perennial/domain/ticket/rules';
 
 export type LiveTicket = RouterOutputs['tickets']['list']['items'][number];
 

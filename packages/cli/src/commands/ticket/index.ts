@@ -7,7 +7,7 @@ import { t } from '@perennial/cli-kit/language';
 import { type BodyOptions, bodyOptions, required } from '@perennial/cli-kit/options/body';
 import { choice, pagedCommand, time } from '@perennial/cli-kit/options/common';
 import { instant, wholeNumber } from '@perennial/cli-kit/options/parse';
-import { clockStates } from '@perennial/domain/sla/rules';
+import { clockStates } from '@perennial/domain/contracts/sla/rules';
 import {
   impacts,
   levels,
@@ -16,7 +16,7 @@ import {
   ticketStates,
   ticketTypes,
   urgencies,
-} from '@perennial/domain/ticket/rules';
+} from '@perennial/domain/desk/ticket/rules';
 import { addBulk } from './bulk.ts';
 import { explanationSheet } from './explain.ts';
 import { clocksTable, ticketSheet, ticketsTable, timelineTable } from './render.ts';

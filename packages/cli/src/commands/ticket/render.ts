@@ -9,8 +9,8 @@ import {
 } from '@perennial/cli-kit/output/format';
 import { facts, wideTable } from '@perennial/cli-kit/output/table';
 import type { Clock, Ticket, TimelineEvent } from '@perennial/client/client';
+import type { FieldSources } from '@perennial/domain/desk/ticket/context/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import type { FieldSources } from '@perennial/domain/ticket/context/rules';
 
 /** A guess ends with a question mark, and a default is only one. */
 const marked = (

@@ -1,5 +1,5 @@
-import { postedCommands } from '@perennial/domain/ticket/rules';
-import { commandBodies } from '@perennial/domain/ticket/schema';
+import { postedCommands } from '@perennial/domain/desk/ticket/rules';
+import { commandBodies } from '@perennial/domain/desk/ticket/schema';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { terminal } from '../../testing/terminal.ts';

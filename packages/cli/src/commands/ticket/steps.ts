@@ -4,7 +4,7 @@ import type { BodyOf } from '@perennial/cli-kit/http/api';
 import { t } from '@perennial/cli-kit/language';
 import { type BodyOptions, bodyOptions, keysOf, required } from '@perennial/cli-kit/options/body';
 import { barSeparated, checkResult, instant, wholeNumber } from '@perennial/cli-kit/options/parse';
-import { parseFieldFilter } from '@perennial/domain/request-type/rules';
+import { parseFieldFilter } from '@perennial/domain/desk/request-type/rules';
 import {
   faultClasses,
   holdTargets,
@@ -16,7 +16,7 @@ import {
   selectableTypes,
   ticketChannels,
   urgencies,
-} from '@perennial/domain/ticket/rules';
+} from '@perennial/domain/desk/ticket/rules';
 import { signAtTerminal } from '../approval/approve.ts';
 import { ticketSheet } from './render.ts';
 

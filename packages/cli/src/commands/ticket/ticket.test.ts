@@ -1,4 +1,4 @@
-import { openTicket } from '@perennial/domain/ticket/schema';
+import { openTicket } from '@perennial/domain/desk/ticket/schema';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { terminal } from '../../testing/terminal.ts';

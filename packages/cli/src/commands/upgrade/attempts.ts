@@ -1,8 +1,8 @@
 import { named, t } from '@perennial/cli-kit/language';
 import { formatDuration, formatTime, joined, lines } from '@perennial/cli-kit/output/format';
 import type { SiteOutcome } from '@perennial/client/client';
+import { isEventful } from '@perennial/domain/delivery/upgrade/report/attempts';
 import { withoutControls } from '@perennial/domain/text/rules';
-import { isEventful } from '@perennial/domain/upgrade/report/attempts';
 
 /** Not a table, whose cells would cut the reasons. */
 export const attemptsText = ({ site, siteName = site, attempts = [] }: SiteOutcome): string | false =>

@@ -4,12 +4,12 @@ import { locale, named, t } from '@perennial/cli-kit/language';
 import { formatTime, joined, labelled, lines } from '@perennial/cli-kit/output/format';
 import { awaitingApproval } from '@perennial/cli-kit/output/live';
 import type { HeldRollback, SiteBlocker, SiteProgress, SiteUpgrade, Upgrade } from '@perennial/client/client';
+import { isAboutSites, pilotFinding } from '@perennial/domain/delivery/upgrade/run/blockers/rules';
+import { siteLabel } from '@perennial/domain/delivery/upgrade/site/rules';
+import { openHold } from '@perennial/domain/delivery/upgrade/writer-hold/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { isAboutSites, pilotFinding } from '@perennial/domain/upgrade/run/blockers/rules';
-import { siteLabel } from '@perennial/domain/upgrade/site/rules';
-import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
-import { manualStepMessages } from '@perennial/messages/manual-step';
-import { stepName } from '@perennial/messages/upgrade-step';
+import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
+import { stepName } from '@perennial/messages/delivery/upgrade-step';
 import { lossText } from './loss.ts';
 
 export const blockerLine = ({ step, reason }: SiteBlocker): string => {

@@ -7,7 +7,7 @@ import { t } from '@perennial/cli-kit/language';
 import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
 import { lines, paragraphs } from '@perennial/cli-kit/output/format';
 import { addWatch } from '@perennial/cli-kit/output/live';
-import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
+import { upgradeStates } from '@perennial/domain/delivery/upgrade/run/rules';
 import { addApprove, nextApproval } from '../approval/approve.ts';
 import { windowsText } from './blockers.ts';
 import { renderUpgrade, renderUpgradeLine } from './progress.ts';
@@ -37,7 +37,7 @@ export const addUpgrades: AddCommands = (program, cli) => {
   const command = (name: string) => upgrade.command(name).argument('<no>');
   const plans = planFiles(cli, {
     loadParser: async () =>
-      (await import('@perennial/features/product/rules/resolve-plan')).parseUnresolvedPlan,
+      (await import('@perennial/features/prevention/product/rules/resolve-plan')).parseUnresolvedPlan,
     check: (file) => intake.post('/v1/upgrades/check', { file }),
     create: (file, idempotencyKey) => intake.post('/v1/upgrades', { file, idempotencyKey }),
   });

@@ -16,8 +16,8 @@ import {
 } from '@perennial/cli-kit/output/live';
 import { heading } from '@perennial/cli-kit/output/table';
 import type { SiteCounts, SiteProgress, UpgradeProgress, WaveProgress } from '@perennial/client/client';
+import { shownWaveState } from '@perennial/domain/delivery/upgrade/run/pending/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { shownWaveState } from '@perennial/domain/upgrade/run/pending/rules';
 import { awaitedText, blockedSiteText, blockerLine, stallLines } from './blockers.ts';
 import { doneText } from './render.ts';
 

@@ -24,12 +24,12 @@ import type {
   UpgradeWarnings,
   WriterHold,
 } from '@perennial/client/client';
+import { shownWaveState } from '@perennial/domain/delivery/upgrade/run/pending/rules';
+import { isRollingBack, siteLabel } from '@perennial/domain/delivery/upgrade/site/rules';
+import { holdText } from '@perennial/domain/delivery/upgrade/writer-hold/text';
 import { oneLine, withoutControls } from '@perennial/domain/text/rules';
-import { shownWaveState } from '@perennial/domain/upgrade/run/pending/rules';
-import { isRollingBack, siteLabel } from '@perennial/domain/upgrade/site/rules';
-import { holdText } from '@perennial/domain/upgrade/writer-hold/text';
-import { manualStepMessages } from '@perennial/messages/manual-step';
-import { withEmergencyMark, withPresetName } from '@perennial/messages/signers';
+import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
+import { withEmergencyMark, withPresetName } from '@perennial/messages/platform/signers';
 import { componentsText } from '../release/render.ts';
 import { attemptsText } from './attempts.ts';
 import {

@@ -6,8 +6,8 @@ import { causedBy, integer, time } from '@perennial/cli-kit/options/common';
 import { instant } from '@perennial/cli-kit/options/parse';
 import { withRequiredReason } from '@perennial/cli-kit/options/reason';
 import type { SiteUpgrade, Upgrade } from '@perennial/client/client';
-import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
-import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
+import type { PostedUpgradeCommand } from '@perennial/domain/delivery/upgrade/run/commands/schema';
+import type { SiteCommandName } from '@perennial/domain/delivery/upgrade/site/commands/rules';
 import { siteSheet, upgradeSheet } from './render.ts';
 
 export const addUpgradeSteps: AddCommands = (upgrade, cli) => {

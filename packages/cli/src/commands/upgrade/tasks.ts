@@ -9,7 +9,7 @@ import { choice } from '@perennial/cli-kit/options/common';
 import { formatTime, joined, labelled, lines, paragraphs } from '@perennial/cli-kit/output/format';
 import type { ManualResult, ManualTask, SiteTasks } from '@perennial/client/client';
 import { withoutControls } from '@perennial/domain/text/rules';
-import { manualStepMessages } from '@perennial/messages/manual-step';
+import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
 
 const localized = ({ zh, en }: ManualTask['title']): string => (locale() === 'en' ? en : zh);
 

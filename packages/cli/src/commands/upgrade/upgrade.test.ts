@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { aPlan } from '@perennial/domain/delivery/upgrade/testing/a-plan';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';

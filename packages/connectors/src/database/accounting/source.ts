@@ -1,14 +1,18 @@
 /** Has the source count and sum the rows of a table that filters and joins leave out or repeat. */
-import type { TracedTable } from '@perennial/domain/migration/query/trace';
-import type { SqlNames } from '@perennial/domain/migration/reconciliation/uses';
-import type { ColumnInfo, SchemaInfo, TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { TracedTable } from '@perennial/domain/delivery/migration/query/trace';
+import type { SqlNames } from '@perennial/domain/delivery/migration/reconciliation/uses';
+import type {
+  ColumnInfo,
+  SchemaInfo,
+  TableInfo,
+} from '@perennial/domain/delivery/migration/schema-info/rules';
 import {
   type Amount,
   addAmounts,
   multiplyAmounts,
   parseDisplayedAmount,
   zeroAmount,
-} from '@perennial/domain/migration/value/amount';
+} from '@perennial/domain/delivery/migration/value/amount';
 import { msg } from '@perennial/messages/message';
 import * as mysql from '../mysql/identifier.ts';
 import type { SourcePort } from '../ports.ts';

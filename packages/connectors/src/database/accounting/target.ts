@@ -1,6 +1,6 @@
 /** Sums what an entry of the plan has written, and what it holds in the quarantine. */
 
-import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { ColumnInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import {
   type Amount,
   addAmounts,
@@ -8,7 +8,7 @@ import {
   parseDisplayedAmount,
   subtractAmounts,
   zeroAmount,
-} from '@perennial/domain/migration/value/amount';
+} from '@perennial/domain/delivery/migration/value/amount';
 import type pg from 'pg';
 import { ownRows } from '../mapping/ownership.ts';
 import type { Shared, SourcePort } from '../ports.ts';

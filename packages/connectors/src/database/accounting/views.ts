@@ -1,6 +1,6 @@
 /** Reads the definitions of the views that a plan reads, so that their amounts can be traced to tables. */
-import { tablesIn, tokensIn } from '@perennial/domain/migration/query/tables';
-import type { SchemaInfo, TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import { tablesIn, tokensIn } from '@perennial/domain/delivery/migration/query/tables';
+import type { SchemaInfo, TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { isUnavailable } from '../is-unavailable.ts';
 import * as mysql from '../mysql/identifier.ts';
 import * as postgres from '../postgres/identifier.ts';

@@ -1,5 +1,5 @@
 /** A .bacpac file's model in the form that plans are drafted from and checked against. */
-import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { sizeOf } from './archive.ts';
 import type { Element } from './elements.ts';
 import { foreignKeyOf, keyColumns, membersOf, type Table } from './model.ts';

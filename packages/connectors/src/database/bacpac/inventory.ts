@@ -1,5 +1,9 @@
 /** Everything in a .bacpac file's model besides its tables, for the list that a proof starts from. */
-import type { DatabaseObject, Feature, ObjectKind } from '@perennial/domain/migration/schema-info/rules';
+import type {
+  DatabaseObject,
+  Feature,
+  ObjectKind,
+} from '@perennial/domain/delivery/migration/schema-info/rules';
 import { type Element, lastName, relatedTo } from './elements.ts';
 import { type Model, objectName, type Table } from './model.ts';
 import { hasCheckableTotal } from './open.ts';

@@ -1,8 +1,8 @@
 /** The tables of a .bacpac file, with their columns, constraints and data parts. */
 import { unescape as percentDecode } from 'node:querystring';
 import { text } from 'node:stream/consumers';
-import type { ForeignKey } from '@perennial/domain/migration/schema-info/rules';
-import { tableName } from '@perennial/domain/migration/schema-info/table-name';
+import type { ForeignKey } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { tableName } from '@perennial/domain/delivery/migration/schema-info/table-name';
 import { msg } from '@perennial/messages/message';
 import { setupFault } from '../source-error.ts';
 import { listParts, type Part, readPart } from './archive.ts';

@@ -1,5 +1,5 @@
 /** A table's rows. As in a text file, a row's position is the offset of the byte after it. */
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import { msg } from '@perennial/messages/message';
 import { type FileTable, placeOf } from '../files/file-table.ts';
 import type { RowBatch } from '../ports.ts';

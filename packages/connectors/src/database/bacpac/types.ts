@@ -1,5 +1,5 @@
 /** For each SQL Server type: how the export stores it, and which PostgreSQL type holds it. */
-import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { ColumnInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import * as values from './values.ts';
 
 export type DeclaredType = {

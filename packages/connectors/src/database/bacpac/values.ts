@@ -1,7 +1,7 @@
 /** Decodes SQL Server's native binary values to the text that PostgreSQL reads. Numbers are little-endian. */
 
-import { dayMs } from '@perennial/domain/calendar/dates';
-import type { Field } from '@perennial/domain/migration/row/rules';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import { floatText } from '../float-text.ts';
 
 export type Decode = (bytes: Buffer) => Field;

@@ -1,9 +1,9 @@
 /** Compares the mapper's output with what a real PostgreSQL prints after loading it by COPY. */
 
-import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
-import { canonicalOf } from '@perennial/domain/migration/value/canonical';
-import { Trace } from '@perennial/domain/migration/value/trace';
-import { zoneClock } from '@perennial/domain/migration/value/zone-clock';
+import type { ColumnInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { canonicalOf } from '@perennial/domain/delivery/migration/value/canonical';
+import { Trace } from '@perennial/domain/delivery/migration/value/trace';
+import { zoneClock } from '@perennial/domain/delivery/migration/value/zone-clock';
 import { sample } from '@perennial/testkit/sample';
 import * as fc from 'fast-check';
 import type pg from 'pg';

@@ -1,9 +1,9 @@
 /** The text that is sent for these types must be the text that PostgreSQL prints back. */
-import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
-import { arrayItems, arrayText } from '@perennial/domain/migration/value/array';
-import { canonicalOf } from '@perennial/domain/migration/value/canonical';
-import { amountOf } from '@perennial/domain/migration/value/money';
-import { Trace } from '@perennial/domain/migration/value/trace';
+import type { ColumnInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { arrayItems, arrayText } from '@perennial/domain/delivery/migration/value/array';
+import { canonicalOf } from '@perennial/domain/delivery/migration/value/canonical';
+import { amountOf } from '@perennial/domain/delivery/migration/value/money';
+import { Trace } from '@perennial/domain/delivery/migration/value/trace';
 import type pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startPostgres, type TestPostgres } from '../../testing/postgres.ts';

@@ -1,5 +1,5 @@
 /** Resolves mismatched buckets to rows and columns by re-reading the source and the target. */
-import type { RowMapper } from '@perennial/domain/migration/row/rules';
+import type { RowMapper } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import { batchMapper } from '../load/batch-mapper.ts';
 import { LineSink } from '../load/line-sink.ts';

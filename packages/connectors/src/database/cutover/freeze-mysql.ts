@@ -5,7 +5,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { explained } from '@perennial/domain/migration/message';
+import { explained } from '@perennial/domain/delivery/migration/message';
 import { CodedError } from '@perennial/messages/coded-error';
 import { changeLogTable, triggerName } from '../delta/source/trigger-log.ts';
 import { alterMysql, isMysqlLockTimeout } from '../delta/source/when-unlocked.ts';

@@ -4,7 +4,7 @@
  * Their function is in the session's current schema.
  */
 
-import { explained } from '@perennial/domain/migration/message';
+import { explained } from '@perennial/domain/delivery/migration/message';
 import { CodedError } from '@perennial/messages/coded-error';
 import type pg from 'pg';
 import { alterTables, type TableDdl, tryDdl } from '../postgres/alter-tables.ts';

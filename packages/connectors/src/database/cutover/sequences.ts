@@ -1,5 +1,5 @@
 /** Moves PostgreSQL sequences past the numbers that are in use, so that the next insert works. */
-import { columnKey } from '@perennial/domain/migration/coverage/sequences';
+import { columnKey } from '@perennial/domain/delivery/migration/coverage/sequences';
 import type pg from 'pg';
 import type { Counter, Position } from '../ports.ts';
 import { acrossSessions, type Sessions } from '../postgres/across-sessions.ts';

@@ -1,5 +1,5 @@
-import { evidenceOf } from '@perennial/domain/migration/message';
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { evidenceOf } from '@perennial/domain/delivery/migration/message';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { reasonOf } from '../../errors.ts';

@@ -1,6 +1,6 @@
 /** What a staged load needs of the database that receives it: write, read back, undo. */
-import type { DeliveryFacts } from '@perennial/domain/migration/check/rules';
-import type { ColumnInfo, ForeignKey } from '@perennial/domain/migration/schema-info/rules';
+import type { DeliveryFacts } from '@perennial/domain/delivery/migration/check/rules';
+import type { ColumnInfo, ForeignKey } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type { Text } from '@perennial/messages/message';
 import type { Counter } from '../ports.ts';
 

@@ -1,5 +1,5 @@
 /** Any interleaving of source operations and sync steps converges to the same state. */
-import type { RowMapper } from '@perennial/domain/migration/row/rules';
+import type { RowMapper } from '@perennial/domain/delivery/migration/row/rules';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { textRows } from '../postgres/session.ts';

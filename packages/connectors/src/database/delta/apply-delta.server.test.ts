@@ -1,4 +1,4 @@
-import type { RowMapper } from '@perennial/domain/migration/row/rules';
+import type { RowMapper } from '@perennial/domain/delivery/migration/row/rules';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ruleTotals } from '../ledger/rule-totals.ts';
 import { textRows } from '../postgres/session.ts';

@@ -1,5 +1,5 @@
 /** Copy and change sync together: concurrent writers, worker crashes and verification. */
-import { verdictOf } from '@perennial/domain/migration/verdict/rules';
+import { verdictOf } from '@perennial/domain/delivery/migration/verdict/rules';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { textRows } from '../postgres/session.ts';
 import type { CopyWorld } from '../testing/copy-world.ts';

@@ -4,7 +4,7 @@
  * be captured or compared again later.
  */
 
-import type { RowOutcome } from '@perennial/domain/migration/row/rules';
+import type { RowOutcome } from '@perennial/domain/delivery/migration/row/rules';
 import { bucketOf } from '../checksum/bucket-sums.ts';
 import { inTransaction } from '../ledger/transaction.ts';
 import { copyIn } from '../load/copy-in.ts';

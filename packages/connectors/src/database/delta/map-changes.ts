@@ -1,5 +1,5 @@
 /** Maps captured changes to the desired target rows, without writing anything. */
-import type { Notice, RowMapper, TargetRow } from '@perennial/domain/migration/row/rules';
+import type { Notice, RowMapper, TargetRow } from '@perennial/domain/delivery/migration/row/rules';
 import { StoppedByRule } from '../load/map-chunk.ts';
 import type { ReadSpec, SourceRow } from '../ports.ts';
 import type { Change } from './ports.ts';

@@ -1,4 +1,4 @@
-import type { RowMapper } from '@perennial/domain/migration/row/rules';
+import type { RowMapper } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import { createLedger } from '../ledger/tables.ts';
 import { prepareStage } from '../load/table-writer.ts';

@@ -2,7 +2,7 @@
  * Change capture during and after the copy. A change only identifies a row, which is then re-read and written
  * in its current state. Order and duplicates therefore do not matter, and a crash only repeats work.
  */
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import type { Text } from '@perennial/messages/message';
 
 /** A table to capture and its key columns, in key order. */

@@ -1,5 +1,5 @@
 /** Quarantine access by source key. A captured change may fix, add or remove a quarantined row. */
-import type { Rejection, SourceRow } from '@perennial/domain/migration/row/rules';
+import type { Rejection, SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import { quarantineRows } from '../load/quarantine-rows.ts';
 import { textRows } from '../postgres/session.ts';

@@ -2,7 +2,7 @@
  * Syncs a keyless table during the freeze. Rows are compared as multisets: missing occurrences are inserted
  * and surplus ones deleted.
  */
-import type { RowOutcome, SourceRow } from '@perennial/domain/migration/row/rules';
+import type { RowOutcome, SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import type { XXHashAPI } from 'xxhash-wasm';
 import { hashRow, loadHash } from '../checksum/bucket-sums.ts';
 import { HashBag } from '../checksum/hash-bag.ts';

@@ -1,6 +1,6 @@
-import type { EncodingOfColumn } from '@perennial/domain/migration/plan/encoding-of';
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
-import { hexOf } from '@perennial/domain/migration/value/binary';
+import type { EncodingOfColumn } from '@perennial/domain/delivery/migration/plan/encoding-of';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
+import { hexOf } from '@perennial/domain/delivery/migration/value/binary';
 import { encodeColumn } from '../encoding/codec.ts';
 import type { ReadSpec, SourcePort, SourceRow } from '../ports.ts';
 import { byteLiteral, ident, literal } from '../postgres/identifier.ts';

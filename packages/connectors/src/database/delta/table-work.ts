@@ -1,6 +1,6 @@
 /** One table's part of a batch, step by step, within the batch's transaction. */
 
-import type { TargetRow } from '@perennial/domain/migration/row/rules';
+import type { TargetRow } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import type { XXHashAPI } from 'xxhash-wasm';
 import { addRuleCounts, subtractRejected } from '../ledger/add-rule-counts.ts';

@@ -1,4 +1,4 @@
-import type { Field, RowMapper } from '@perennial/domain/migration/row/rules';
+import type { Field, RowMapper } from '@perennial/domain/delivery/migration/row/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import type { ReadSpec } from '../ports.ts';

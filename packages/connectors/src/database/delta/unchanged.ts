@@ -1,4 +1,4 @@
-import type { TargetRow } from '@perennial/domain/migration/row/rules';
+import type { TargetRow } from '@perennial/domain/delivery/migration/row/rules';
 import { encodeLine } from '../postgres/copy-text/encode.ts';
 import type { WantedRow } from './map-changes.ts';
 import type { OpenSplit } from './open-delta.ts';

@@ -1,6 +1,6 @@
 /** Reads and writes the columns whose encoding only the plan knows. */
-import type { ColumnEncoding, Encoding } from '@perennial/domain/migration/plan/rules';
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { ColumnEncoding, Encoding } from '@perennial/domain/delivery/migration/plan/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import { decoderOf, type StrictDecoder } from '../text-decoder.ts';
 import { encoderOf, newTextEncoder, Unwritable } from '../text-encoder.ts';
 import { type Detected, detectEncodings } from './detect.ts';

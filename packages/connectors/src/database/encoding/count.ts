@@ -1,5 +1,5 @@
-import type { TextSample } from '@perennial/domain/migration/check/rules';
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
+import type { TextSample } from '@perennial/domain/delivery/migration/check/rules';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
 import { chooseEncoding, familyOf } from './codec.ts';
 import type { Detected } from './detect.ts';
 import { type ColumnScan, encodingsNeeded } from './scan.ts';

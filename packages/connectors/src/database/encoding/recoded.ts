@@ -1,8 +1,8 @@
 /** Applies per-column encodings to rows and changes that were read as latin1, which preserves every byte. */
 
-import { type EncodingOfColumn, encodingsOf } from '@perennial/domain/migration/plan/encoding-of';
-import type { TextSettings } from '@perennial/domain/migration/plan/rules';
-import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import { type EncodingOfColumn, encodingsOf } from '@perennial/domain/delivery/migration/plan/encoding-of';
+import type { TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
+import type { SchemaInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { msg } from '@perennial/messages/message';
 import { CannotFollow, type CapturedTable, type Change, type ChangeSource } from '../delta/ports.ts';
 import type { ReadSpec, RowBatch, SourceRow } from '../ports.ts';

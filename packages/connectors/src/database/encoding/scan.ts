@@ -1,8 +1,8 @@
 /** Detects the encoding of every non-ASCII value in the columns that accept any bytes. */
 
-import type { Encoding, Source } from '@perennial/domain/migration/plan/rules';
-import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { Encoding, Source } from '@perennial/domain/delivery/migration/plan/rules';
+import { isFileSource } from '@perennial/domain/delivery/migration/plan/source-kind';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import { isPermanentError } from '../is-permanent-error.ts';
 import * as mysql from '../mysql/identifier.ts';
 import { openSource } from '../open-source.ts';

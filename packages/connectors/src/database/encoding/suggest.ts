@@ -1,12 +1,16 @@
 /** The encodings that a draft names, from a scan of the source's rows. */
-import { acceptsAnyBytes, encodingOf, isPostgresLatin1 } from '@perennial/domain/migration/plan/encoding-of';
+import {
+  acceptsAnyBytes,
+  encodingOf,
+  isPostgresLatin1,
+} from '@perennial/domain/delivery/migration/plan/encoding-of';
 import type {
   ColumnEncoding,
   DatabaseSource,
   Encoding,
   TextSettings,
-} from '@perennial/domain/migration/plan/rules';
-import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+} from '@perennial/domain/delivery/migration/plan/rules';
+import type { SchemaInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type { ResolveSecret } from '../resolve-connection.ts';
 import { familyOf } from './codec.ts';
 import { type ColumnScan, encodingsNeeded, scanEncodings } from './scan.ts';

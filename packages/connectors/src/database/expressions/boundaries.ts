@@ -1,9 +1,9 @@
 /** Values at which two databases tend to disagree: the limits of a type, and the neighbours of an expression's literals. */
 import { createHash } from 'node:crypto';
-import { integerRange } from '@perennial/domain/migration/check/numbers';
-import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
-import { labelsOf } from '@perennial/domain/migration/value/conversion';
-import { printNumber, readNumber, rounded } from '@perennial/domain/migration/value/number-text';
+import { integerRange } from '@perennial/domain/delivery/migration/check/numbers';
+import type { ColumnInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { labelsOf } from '@perennial/domain/delivery/migration/value/conversion';
+import { printNumber, readNumber, rounded } from '@perennial/domain/delivery/migration/value/number-text';
 import type { Value } from './port.ts';
 
 const maxCombinations = 400;

@@ -1,6 +1,6 @@
 /** Pairs the defaults, checks and generated columns of a source table with those of its target, and compares them. */
-import type { ExpressionDifference } from '@perennial/domain/migration/check/rules';
-import { fitName } from '@perennial/domain/migration/target/names';
+import type { ExpressionDifference } from '@perennial/domain/delivery/migration/check/rules';
+import { fitName } from '@perennial/domain/delivery/migration/target/names';
 import { compareDefaults } from './defaults.ts';
 import type { Definition } from './port.ts';
 import {

@@ -1,6 +1,6 @@
 /** Tests defaults, checks and generated columns by evaluating them on the source and on the target. */
-import type { ExpressionDifference } from '@perennial/domain/migration/check/rules';
-import type { DatabaseSource } from '@perennial/domain/migration/plan/rules';
+import type { ExpressionDifference } from '@perennial/domain/delivery/migration/check/rules';
+import type { DatabaseSource } from '@perennial/domain/delivery/migration/plan/rules';
 import type pg from 'pg';
 import { limitQueries } from '../mysql/time-limit.ts';
 import type { SourcePort } from '../ports.ts';

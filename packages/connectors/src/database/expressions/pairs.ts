@@ -1,14 +1,14 @@
 /** The columns of a table that the plan maps one to one, through which expressions can be compared. */
-import { columnOf } from '@perennial/domain/migration/check/find';
-import { columnsRead } from '@perennial/domain/migration/check/reads';
-import { UnusablePlan } from '@perennial/domain/migration/expression/cell';
-import { allExpressions } from '@perennial/domain/migration/expression/lookup';
-import type { ColumnPlan, TablePlan } from '@perennial/domain/migration/plan/rules';
-import { mapperOf, type TableMapper } from '@perennial/domain/migration/row/mapper';
-import type { ColumnInfo, TableInfo } from '@perennial/domain/migration/schema-info/rules';
-import { canonicalOf } from '@perennial/domain/migration/value/canonical';
-import { jsonValue } from '@perennial/domain/migration/value/json';
-import { Trace } from '@perennial/domain/migration/value/trace';
+import { columnOf } from '@perennial/domain/delivery/migration/check/find';
+import { columnsRead } from '@perennial/domain/delivery/migration/check/reads';
+import { UnusablePlan } from '@perennial/domain/delivery/migration/expression/cell';
+import { allExpressions } from '@perennial/domain/delivery/migration/expression/lookup';
+import type { ColumnPlan, TablePlan } from '@perennial/domain/delivery/migration/plan/rules';
+import { mapperOf, type TableMapper } from '@perennial/domain/delivery/migration/row/mapper';
+import type { ColumnInfo, TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { canonicalOf } from '@perennial/domain/delivery/migration/value/canonical';
+import { jsonValue } from '@perennial/domain/delivery/migration/value/json';
+import { Trace } from '@perennial/domain/delivery/migration/value/trace';
 import type { Result, Value } from './port.ts';
 
 export type MappedTable = { plan: TablePlan; from: TableInfo; to: TableInfo; timeZone?: string | undefined };

@@ -1,5 +1,5 @@
 /** A database that evaluates its own defaults, checks and generated columns on given values, without writing. */
-import type { ExpressionKind } from '@perennial/domain/migration/check/rules';
+import type { ExpressionKind } from '@perennial/domain/delivery/migration/check/rules';
 
 export type Value = string | null;
 

@@ -1,6 +1,6 @@
 /** Evaluates PostgreSQL's expressions over a VALUES list. Source: PostgreSQL documentation, "System Catalogs". */
-import { encodingsOf } from '@perennial/domain/migration/plan/encoding-of';
-import type { ColumnEncoding, TextSettings } from '@perennial/domain/migration/plan/rules';
+import { encodingsOf } from '@perennial/domain/delivery/migration/plan/encoding-of';
+import type { ColumnEncoding, TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
 import pg from 'pg';
 import { encodeColumn, fitsEncoding, isAscii, repaired } from '../encoding/codec.ts';
 import { postgresEncodings } from '../encoding/recoded.ts';

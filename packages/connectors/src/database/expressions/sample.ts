@@ -1,5 +1,5 @@
-import type { TablePlan } from '@perennial/domain/migration/plan/rules';
-import { hexOf } from '@perennial/domain/migration/value/binary';
+import type { TablePlan } from '@perennial/domain/delivery/migration/plan/rules';
+import { hexOf } from '@perennial/domain/delivery/migration/value/binary';
 import { isUnavailable } from '../is-unavailable.ts';
 import type { SourcePort } from '../ports.ts';
 import { EvaluationFailed } from './port.ts';

@@ -1,6 +1,6 @@
 /** Evaluates checks and generated columns of one table on both servers, on boundary values and on real rows. */
-import type { ExpressionDifference } from '@perennial/domain/migration/check/rules';
-import { sqlText } from '@perennial/domain/migration/target/names';
+import type { ExpressionDifference } from '@perennial/domain/delivery/migration/check/rules';
+import { sqlText } from '@perennial/domain/delivery/migration/target/names';
 import { boundariesOf, combinations } from './boundaries.ts';
 import { isSameValue, type Pair } from './pairs.ts';
 import {

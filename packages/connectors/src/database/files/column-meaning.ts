@@ -1,6 +1,6 @@
 /** What a heading says about a column of digits. */
 
-import { isAmountName } from '@perennial/domain/migration/reconciliation/amount-names';
+import { isAmountName } from '@perennial/domain/delivery/migration/reconciliation/amount-names';
 import { unitOfHeading, unitOfTitle } from '@perennial/tabular/read-cell';
 
 export const isCodeColumn = (name: string): boolean =>

@@ -3,8 +3,8 @@
  * `columns` and format options.
  */
 
+import { encodings, type SheetSettings } from '@perennial/domain/delivery/migration/plan/rules';
 import { isObject } from '@perennial/domain/input/is-object';
-import { encodings, type SheetSettings } from '@perennial/domain/migration/plan/rules';
 import type { Dialect, FileEncoding } from '@perennial/tabular/stream/dialect';
 
 /** The plan's settings are added to those of the file. */

@@ -1,6 +1,6 @@
 /** Collects the cells that look right in a sheet, but are other values than their author means. */
 
-import type { SheetDoubt } from '@perennial/domain/migration/schema-info/rules';
+import type { SheetDoubt } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { shorten } from '@perennial/domain/text/rules';
 import { columnLetters } from '@perennial/tabular/workbook/sheet';
 import { isCodeColumn } from './column-meaning.ts';

@@ -1,4 +1,4 @@
-import type { SheetFacts } from '@perennial/domain/migration/schema-info/rules';
+import type { SheetFacts } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type { ChunkRange, RowBatch } from '../ports.ts';
 
 /** One table of a folder. Its key is the row's position, as decimal text. */

@@ -1,5 +1,5 @@
 /** In-memory hash join for file sources. The merged file is loaded whole. */
-import type { Field, SourceRow } from '@perennial/domain/migration/row/rules';
+import type { Field, SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import { msg } from '@perennial/messages/message';
 import type { ChunkRange, ReadSpec, RowBatch, RowFault } from '../ports.ts';
 

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
 import { msg } from '@perennial/messages/message';
 import { setupFault } from '../source-error.ts';
 import type { Description } from './description.ts';

@@ -1,5 +1,5 @@
 import { TextDecoder } from 'node:util';
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import { msg } from '@perennial/messages/message';
 import type { Dialect, FileEncoding } from '@perennial/tabular/stream/dialect';
 import type { RecordBlock } from '@perennial/tabular/stream/read-records';

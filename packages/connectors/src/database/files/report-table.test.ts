@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { draftSheets } from '@perennial/domain/migration/draft/sheets';
+import { draftSheets } from '@perennial/domain/delivery/migration/draft/sheets';
 import { sheetOf, xlsxOf } from '@perennial/tabular/testing/workbook';
 import { expect, onTestFinished, test } from 'vitest';
 import { fileSource } from './source.ts';

@@ -1,8 +1,8 @@
 /** Opens a sheet or text file that may be an exported report, and describes what makes it one. */
 
-import { draftSheet } from '@perennial/domain/migration/draft/sheets';
-import type { SheetSettings } from '@perennial/domain/migration/plan/rules';
-import type { SheetFacts } from '@perennial/domain/migration/schema-info/rules';
+import { draftSheet } from '@perennial/domain/delivery/migration/draft/sheets';
+import type { SheetSettings } from '@perennial/domain/delivery/migration/plan/rules';
+import type { SheetFacts } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { findHeader, type NumberedRow, titleOf } from '@perennial/tabular/report-header';
 import type { MergedRange } from '@perennial/tabular/workbook/sheet';
 import { unitOfColumn } from './column-meaning.ts';

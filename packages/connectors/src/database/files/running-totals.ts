@@ -6,7 +6,7 @@ import {
   parseDisplayedAmount,
   subtractAmounts,
   zeroAmount,
-} from '@perennial/domain/migration/value/amount';
+} from '@perennial/domain/delivery/migration/value/amount';
 import { isAmountColumn, isCodeColumn, isRatioColumn } from './column-meaning.ts';
 
 type Cells = readonly (string | null)[];

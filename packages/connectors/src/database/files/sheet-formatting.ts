@@ -1,8 +1,8 @@
 /** Where a sheet displays other values than it stores: merged cells, units, struck cells, and codes padded with zeros. */
 
-import type { SheetSettings } from '@perennial/domain/migration/plan/rules';
-import type { SheetFacts } from '@perennial/domain/migration/schema-info/rules';
-import { parseDisplayedAmount } from '@perennial/domain/migration/value/amount';
+import type { SheetSettings } from '@perennial/domain/delivery/migration/plan/rules';
+import type { SheetFacts } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { parseDisplayedAmount } from '@perennial/domain/delivery/migration/value/amount';
 import { readCell } from '@perennial/tabular/read-cell';
 import type { MergedRange } from '@perennial/tabular/workbook/sheet';
 import { mayBeAmountColumn, unitOfColumn } from './column-meaning.ts';

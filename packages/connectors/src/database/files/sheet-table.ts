@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import { msg } from '@perennial/messages/message';
 import { joinHeader, titleOf } from '@perennial/tabular/report-header';
 import type { RowFault } from '../ports.ts';

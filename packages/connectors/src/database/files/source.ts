@@ -1,5 +1,5 @@
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
-import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
+import type { TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { msg } from '@perennial/messages/message';
 import type { ReadSpec, SourcePort } from '../ports.ts';
 import { setupFault } from '../source-error.ts';

@@ -1,7 +1,7 @@
 /** Finds the totals, subtotals, footers and repeated headers among a file's rows. */
 
-import type { SourceRow } from '@perennial/domain/migration/row/rules';
-import { type SheetFacts, unlabelled } from '@perennial/domain/migration/schema-info/rules';
+import type { SourceRow } from '@perennial/domain/delivery/migration/row/rules';
+import { type SheetFacts, unlabelled } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { shorten } from '@perennial/domain/text/rules';
 import { isReportFooter, totalLikelihood } from '@perennial/tabular/summary-rows';
 import { isCodeColumn } from './column-meaning.ts';

@@ -1,8 +1,8 @@
 /** Detects a text file's dialect, column names and data offset from its first lines. */
 
 import { type FileHandle, open } from 'node:fs/promises';
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import { declaredSeparator } from '@perennial/tabular/csv';
 import { joinHeader, type NumberedRow } from '@perennial/tabular/report-header';
 import { type Dialect, markOf, shapes } from '@perennial/tabular/stream/dialect';

@@ -1,7 +1,7 @@
 /** Reads what people have typed beside a cell's value: its own unit, and spaces around a code. */
 
-import type { SheetSettings } from '@perennial/domain/migration/plan/rules';
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { SheetSettings } from '@perennial/domain/delivery/migration/plan/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import { inColumnUnit } from '@perennial/tabular/read-cell';
 import { isCodeColumn, unitOfColumn } from './column-meaning.ts';
 import type { FileTable } from './file-table.ts';

@@ -1,6 +1,6 @@
-import { findingsOf, listSource } from '@perennial/domain/migration/coverage/list';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
-import { aPlan } from '@perennial/domain/migration/testing/a-migration';
+import { findingsOf, listSource } from '@perennial/domain/delivery/migration/coverage/list';
+import type { Plan } from '@perennial/domain/delivery/migration/plan/rules';
+import { aPlan } from '@perennial/domain/delivery/migration/testing/a-migration';
 import { sheetOf, xlsxOf } from '@perennial/tabular/testing/workbook';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { SourcePort } from '../ports.ts';

@@ -1,4 +1,4 @@
-import type { RuleCount } from '@perennial/domain/migration/report/rules';
+import type { RuleCount } from '@perennial/domain/delivery/migration/report/rules';
 import type pg from 'pg';
 
 /** Adds to the chunk's rule counts. Call it in the transaction that writes the rows. */

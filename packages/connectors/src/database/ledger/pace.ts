@@ -2,7 +2,7 @@
  * Rate limit shared by all lanes, tables and workers of a run. Lanes read it from the ledger before each
  * chunk, so a manual change takes effect within seconds.
  */
-import type { Limits } from '@perennial/domain/migration/run/rules';
+import type { Limits } from '@perennial/domain/delivery/migration/run/rules';
 import type pg from 'pg';
 import { textRows } from '../postgres/session.ts';
 

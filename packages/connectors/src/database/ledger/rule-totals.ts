@@ -1,4 +1,4 @@
-import type { RuleCount } from '@perennial/domain/migration/report/rules';
+import type { RuleCount } from '@perennial/domain/delivery/migration/report/rules';
 import type pg from 'pg';
 import type { ChunkRange } from '../ports.ts';
 import { textRows } from '../postgres/session.ts';

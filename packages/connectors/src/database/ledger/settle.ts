@@ -1,4 +1,4 @@
-import type { RuleCount } from '@perennial/domain/migration/report/rules';
+import type { RuleCount } from '@perennial/domain/delivery/migration/report/rules';
 import type pg from 'pg';
 import type { ChunkCount } from '../ports.ts';
 import { addRuleCounts } from './add-rule-counts.ts';

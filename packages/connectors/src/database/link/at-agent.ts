@@ -3,9 +3,9 @@
 import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
 import { pipeline } from 'node:stream';
-import { signText } from '@perennial/domain/upgrade/agent/keys';
-import { signatureHeader } from '@perennial/domain/upgrade/agent/rules';
-import type { AgentAnswer } from '@perennial/domain/upgrade/agent/task';
+import { signText } from '@perennial/domain/delivery/upgrade/agent/keys';
+import { signatureHeader } from '@perennial/domain/delivery/upgrade/agent/rules';
+import type { AgentAnswer } from '@perennial/domain/delivery/upgrade/agent/task';
 import { WebSocket } from 'ws';
 import type { ExchangeOptions } from '../../upgrade/agent/exchange.ts';
 import { type AgentEndpoint, addressText } from './dial.ts';

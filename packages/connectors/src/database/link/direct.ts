@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import type { Duplex } from 'node:stream';
-import { isForbidden, isPublicAddress, isWithin } from '@perennial/domain/net/address';
+import { isForbidden, isPublicAddress, isWithin } from '@perennial/domain/platform/net/address';
 import { msg } from '@perennial/messages/message';
 import { setupFault } from '../source-error.ts';
 import { addressText, dialHost, type Endpoint } from './dial.ts';

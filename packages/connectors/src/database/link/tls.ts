@@ -1,7 +1,7 @@
 /** A direct connection to a public address uses verified TLS, unless its URL chooses another mode. */
 import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { isPublicAddress } from '@perennial/domain/net/address';
+import { isPublicAddress } from '@perennial/domain/platform/net/address';
 import { msg } from '@perennial/messages/message';
 import { setupFault } from '../source-error.ts';
 

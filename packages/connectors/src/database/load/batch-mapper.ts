@@ -1,4 +1,4 @@
-import type { RowMapper, RowOutcome, SourceRow } from '@perennial/domain/migration/row/rules';
+import type { RowMapper, RowOutcome, SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import type { RowBatch, RowFault } from '../ports.ts';
 import { LineMapper } from './line-mapper.ts';
 import type { LineSink } from './line-sink.ts';

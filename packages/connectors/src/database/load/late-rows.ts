@@ -2,7 +2,7 @@
  * Retries rows that were quarantined because their parent was in a later chunk of the same table. They are
  * written together after the last chunk, so that they can satisfy each other's foreign keys.
  */
-import type { Rejection } from '@perennial/domain/migration/row/rules';
+import type { Rejection } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import { BucketSums, loadHash } from '../checksum/bucket-sums.ts';
 import { subtractRejected } from '../ledger/add-rule-counts.ts';

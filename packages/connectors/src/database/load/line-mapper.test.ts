@@ -1,8 +1,13 @@
 /** The byte-level fast path must give each row the same outcome as the full mapper. */
-import { fixes } from '@perennial/domain/migration/plan/column/rules';
-import type { ColumnPlan, Expression, Rule, TablePlan } from '@perennial/domain/migration/plan/rules';
-import { mapperOf } from '@perennial/domain/migration/row/mapper';
-import { aColumn, aTable } from '@perennial/domain/migration/testing/columns';
+import { fixes } from '@perennial/domain/delivery/migration/plan/column/rules';
+import type {
+  ColumnPlan,
+  Expression,
+  Rule,
+  TablePlan,
+} from '@perennial/domain/delivery/migration/plan/rules';
+import { mapperOf } from '@perennial/domain/delivery/migration/row/mapper';
+import { aColumn, aTable } from '@perennial/domain/delivery/migration/testing/columns';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RowBatch, SourcePort } from '../ports.ts';

@@ -2,7 +2,12 @@
  * Fast path for rows in COPY text format: copies unchanged fields as bytes and decodes only those that a rule
  * or conversion needs. Its outcomes equal those of `mapper.map`.
  */
-import type { ColumnSource, Field, RowMapper, RowOutcome } from '@perennial/domain/migration/row/rules';
+import type {
+  ColumnSource,
+  Field,
+  RowMapper,
+  RowOutcome,
+} from '@perennial/domain/delivery/migration/row/rules';
 import { cleanField } from '../postgres/copy-text/decode.ts';
 import type { Lines } from '../postgres/copy-text/row-reader.ts';
 import type { LineSink } from './line-sink.ts';

@@ -1,4 +1,4 @@
-import type { RowMapper } from '@perennial/domain/migration/row/rules';
+import type { RowMapper } from '@perennial/domain/delivery/migration/row/rules';
 import pg from 'pg';
 import { isDataError } from '../is-permanent-error.ts';
 import type { Claim } from '../ledger/claim.ts';

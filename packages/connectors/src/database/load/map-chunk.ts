@@ -1,6 +1,6 @@
 /** Reads and maps one source range into target lines, quarantined rows and rule counts. */
 
-import type { Rejection, RowMapper, SourceRow } from '@perennial/domain/migration/row/rules';
+import type { Rejection, RowMapper, SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { messageOf, msg, type Text } from '@perennial/messages/message';
 import { loadHash } from '../checksum/bucket-sums.ts';

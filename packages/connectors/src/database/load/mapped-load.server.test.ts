@@ -1,6 +1,6 @@
 /** A plan's mapping carried out by the engine, from a legacy table to a target of other types. */
-import type { TablePlan } from '@perennial/domain/migration/plan/rules';
-import { mapperOf } from '@perennial/domain/migration/row/mapper';
+import type { TablePlan } from '@perennial/domain/delivery/migration/plan/rules';
+import { mapperOf } from '@perennial/domain/delivery/migration/row/mapper';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ruleTotals } from '../ledger/rule-totals.ts';
 import { introspect } from '../postgres/introspect.ts';

@@ -1,4 +1,4 @@
-import type { SourceRow } from '@perennial/domain/migration/row/rules';
+import type { SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import type { Claim } from '../ledger/claim.ts';
 import { type HexField, sheetRowField } from '../quarantine/list.ts';

@@ -1,5 +1,5 @@
 /** Converts target errors to quarantine reasons. */
-import type { Rejection } from '@perennial/domain/migration/row/rules';
+import type { Rejection } from '@perennial/domain/delivery/migration/row/rules';
 import { labelled, msg, type Text } from '@perennial/messages/message';
 import type { Collided, Refused } from './write-rows.ts';
 

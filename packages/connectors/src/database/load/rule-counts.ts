@@ -1,5 +1,5 @@
-import type { RuleCount } from '@perennial/domain/migration/report/rules';
-import type { Notice } from '@perennial/domain/migration/row/rules';
+import type { RuleCount } from '@perennial/domain/delivery/migration/report/rules';
+import type { Notice } from '@perennial/domain/delivery/migration/row/rules';
 
 /** How often each rule did something, by column. */
 export class RuleCounts {

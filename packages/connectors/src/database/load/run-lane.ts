@@ -1,4 +1,4 @@
-import { addRows, noRows } from '@perennial/domain/migration/accounts/rules';
+import { addRows, noRows } from '@perennial/domain/delivery/migration/accounts/rules';
 import type pg from 'pg';
 import { bucketsOf } from '../ledger/buckets.ts';
 import type { ChunkSizing } from '../ledger/chunk-size.ts';

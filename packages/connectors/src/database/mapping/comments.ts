@@ -1,6 +1,6 @@
 /** A target's comments often have the only readable names of its tables and columns. */
-import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
-import { tableName } from '@perennial/domain/migration/schema-info/table-name';
+import type { TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { tableName } from '@perennial/domain/delivery/migration/schema-info/table-name';
 import { shorten } from '@perennial/domain/text/rules';
 import type pg from 'pg';
 import { textRows } from '../postgres/session.ts';

@@ -1,5 +1,5 @@
-import { maxExistingKeys } from '@perennial/domain/migration/draft/existing-rows';
-import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import { maxExistingKeys } from '@perennial/domain/delivery/migration/draft/existing-rows';
+import type { TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type pg from 'pg';
 import { identList, qualified } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';

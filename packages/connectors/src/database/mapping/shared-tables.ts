@@ -1,7 +1,7 @@
 /** Records a shared table's rows from before the run, and verifies that they stay as they were. */
 
-import { evidenceOf } from '@perennial/domain/migration/message';
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { evidenceOf } from '@perennial/domain/delivery/migration/message';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import type pg from 'pg';
 import { identList, qualified } from '../postgres/identifier.ts';
 import { names } from '../postgres/names.ts';

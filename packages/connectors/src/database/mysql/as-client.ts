@@ -1,5 +1,5 @@
 /** Runs a plan's SQL as the source's own clients would: in their time zone, and without overlooking a warning. */
-import { stretchesOf } from '@perennial/domain/calendar/zone';
+import { stretchesOf } from '@perennial/domain/contracts/calendar/zone';
 import { msg } from '@perennial/messages/message';
 import { SourceError } from '../source-error.ts';
 import { literal } from './identifier.ts';

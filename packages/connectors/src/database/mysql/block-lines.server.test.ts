@@ -1,4 +1,4 @@
-import { mapperOf } from '@perennial/domain/migration/row/mapper';
+import { mapperOf } from '@perennial/domain/delivery/migration/row/mapper';
 import { expect, onTestFinished, test } from 'vitest';
 import { mariadbMissing } from '../../testing/mariadb.ts';
 import { mapChunk } from '../load/map-chunk.ts';

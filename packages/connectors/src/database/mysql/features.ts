@@ -1,5 +1,5 @@
 /** Checks MySQL's and MariaDB's catalogue against lists of what a migration understands. Everything else is reported. */
-import type { Feature } from '@perennial/domain/migration/schema-info/rules';
+import type { Feature } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { isOwnObject } from '../own-objects.ts';
 import { tablesIn } from './catalog.ts';
 import { defaultSequence } from './counters.ts';

@@ -4,7 +4,7 @@ import type {
   ForeignKey,
   SchemaInfo,
   TableInfo,
-} from '@perennial/domain/migration/schema-info/rules';
+} from '@perennial/domain/delivery/migration/schema-info/rules';
 import { msg } from '@perennial/messages/message';
 import { isOwnObject } from '../own-objects.ts';
 import { setupFault } from '../source-error.ts';

@@ -5,7 +5,7 @@ import type {
   Feature,
   ObjectKind,
   SchemaInfo,
-} from '@perennial/domain/migration/schema-info/rules';
+} from '@perennial/domain/delivery/migration/schema-info/rules';
 import { objectsOf } from '../own-objects.ts';
 import { grantsOf } from '../probe/mysql-grants.ts';
 import { featuresOf } from './features.ts';

@@ -1,5 +1,5 @@
 /** Maps MySQL and MariaDB types to engine-neutral kinds. Source: their reference manuals, "Data Types". */
-import type { ValueKind } from '@perennial/domain/migration/schema-info/rules';
+import type { ValueKind } from '@perennial/domain/delivery/migration/schema-info/rules';
 
 const kinds: Readonly<Record<string, ValueKind>> = {
   tinyint: 'integer',

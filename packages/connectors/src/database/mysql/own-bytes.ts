@@ -1,5 +1,5 @@
-import { encodingsOf } from '@perennial/domain/migration/plan/encoding-of';
-import type { TextSettings } from '@perennial/domain/migration/plan/rules';
+import { encodingsOf } from '@perennial/domain/delivery/migration/plan/encoding-of';
+import type { TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
 import { encodeColumn } from '../encoding/codec.ts';
 import { encoderOf } from '../text-encoder.ts';
 import { literalIn } from './identifier.ts';

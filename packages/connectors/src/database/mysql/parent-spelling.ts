@@ -1,5 +1,5 @@
 /** Reads a foreign key column as its parent row spells it. The server finds that row, so every collation is handled. */
-import type { ForeignKey, TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { ForeignKey, TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { ident, qualified } from './identifier.ts';
 import { introspect } from './introspect.ts';
 import type { SessionPool } from './session-pool.ts';

@@ -1,8 +1,8 @@
 /** Selects a column and decodes it losslessly, to text or raw bytes. */
 
 import { TextDecoder } from 'node:util';
-import type { ColumnEncoding } from '@perennial/domain/migration/plan/rules';
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { ColumnEncoding } from '@perennial/domain/delivery/migration/plan/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import { columnDecoder } from '../encoding/codec.ts';
 import { floatText } from '../float-text.ts';
 import { decoderOf, type StrictDecoder } from '../text-decoder.ts';

@@ -1,5 +1,5 @@
-import type { EncodingOfColumn } from '@perennial/domain/migration/plan/encoding-of';
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { EncodingOfColumn } from '@perennial/domain/delivery/migration/plan/encoding-of';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import type { ReadSpec } from '../ports.ts';
 import { ident, qualified } from './identifier.ts';
 import type { CatalogColumn } from './kinds.ts';

@@ -1,6 +1,6 @@
-import { encodingsOf } from '@perennial/domain/migration/plan/encoding-of';
-import type { Encoding, TextSettings } from '@perennial/domain/migration/plan/rules';
-import type { Field } from '@perennial/domain/migration/row/rules';
+import { encodingsOf } from '@perennial/domain/delivery/migration/plan/encoding-of';
+import type { Encoding, TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import { msg } from '@perennial/messages/message';
 import { countTables } from '../count-tables.ts';
 import { mysqlFreezing } from '../cutover/freeze-mysql.ts';

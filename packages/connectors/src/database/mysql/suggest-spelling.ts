@@ -1,7 +1,7 @@
 /** Chooses the columns for a draft's `parentSpelling`. */
-import { sameSet, uniqueKeys } from '@perennial/domain/migration/check/find';
-import type { DatabaseSource } from '@perennial/domain/migration/plan/rules';
-import type { ForeignKey, SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import { sameSet, uniqueKeys } from '@perennial/domain/delivery/migration/check/find';
+import type { DatabaseSource } from '@perennial/domain/delivery/migration/plan/rules';
+import type { ForeignKey, SchemaInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { isPermanentError } from '../is-permanent-error.ts';
 import { openNamed, type ResolveSecret } from '../resolve-connection.ts';
 import { ident, qualified } from './identifier.ts';

@@ -2,7 +2,7 @@
  * Avoids re-reading the definitions of tables that have not changed. With thousands of tables, each reading takes about a
  * second, in every sync round and in four steps of the freeze.
  */
-import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type pg from 'pg';
 import { isUserSchema } from './identifier.ts';
 import { textRows } from './session.ts';

@@ -2,7 +2,7 @@
  * Checks PostgreSQL's catalogue against lists of what a migration understands. Everything else is reported.
  * Source: PostgreSQL documentation, "System Catalogs".
  */
-import type { DatabaseObject, Feature } from '@perennial/domain/migration/schema-info/rules';
+import type { DatabaseObject, Feature } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type pg from 'pg';
 import { isUserSchema, nameSql } from './identifier.ts';
 import { textRows } from './session.ts';

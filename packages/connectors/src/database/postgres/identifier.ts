@@ -1,5 +1,9 @@
 /** Names and values inside SQL that cannot take parameters, as COPY cannot. */
-import { type Place, splitTableName, tableName } from '@perennial/domain/migration/schema-info/table-name';
+import {
+  type Place,
+  splitTableName,
+  tableName,
+} from '@perennial/domain/delivery/migration/schema-info/table-name';
 
 export const ident = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 

@@ -6,7 +6,7 @@ import type {
   SchemaInfo,
   TableInfo,
   ValueKind,
-} from '@perennial/domain/migration/schema-info/rules';
+} from '@perennial/domain/delivery/migration/schema-info/rules';
 import { msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { isOwnObject } from '../own-objects.ts';

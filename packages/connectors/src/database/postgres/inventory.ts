@@ -1,5 +1,5 @@
 /** What a PostgreSQL database holds besides tables and views. Source: PostgreSQL documentation, "System Catalogs". */
-import type { DatabaseObject } from '@perennial/domain/migration/schema-info/rules';
+import type { DatabaseObject } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type pg from 'pg';
 import { isOwnObject, objectsOf } from '../own-objects.ts';
 import { isUserSchema, nameSql } from './identifier.ts';

@@ -1,5 +1,5 @@
 /** The roles of a PostgreSQL database and their table privileges, from which the application's grants are drafted. */
-import { type SchemaInfo, tablePrivileges } from '@perennial/domain/migration/schema-info/rules';
+import { type SchemaInfo, tablePrivileges } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type pg from 'pg';
 import { isUserSchema, nameSql } from './identifier.ts';
 import { names } from './names.ts';

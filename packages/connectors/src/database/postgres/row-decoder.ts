@@ -1,4 +1,4 @@
-import type { TextSettings } from '@perennial/domain/migration/plan/rules';
+import type { TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
 import type pg from 'pg';
 import { postgresEncodings, recodedRows } from '../encoding/recoded.ts';
 import type { ReadSpec, RowBatch } from '../ports.ts';

@@ -1,4 +1,4 @@
-import { explained } from '@perennial/domain/migration/message';
+import { explained } from '@perennial/domain/delivery/migration/message';
 import type pg from 'pg';
 import { dialRoute } from '../link/dial.ts';
 import { setupFault } from '../source-error.ts';

@@ -1,4 +1,4 @@
-import type { Encoding, TextSettings } from '@perennial/domain/migration/plan/rules';
+import type { Encoding, TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
 import type pg from 'pg';
 import { countTables } from '../count-tables.ts';
 import { freezeDatabase, holdFreeze, limitFreeze, unfreezeDatabase, writersOf } from '../cutover/freeze.ts';

@@ -1,5 +1,5 @@
 /** Finds the names in SQL that others wrote. */
-import { isBlank, isName, lexSql, postgresName } from '@perennial/domain/sql/lexer';
+import { isBlank, isName, lexSql, postgresName } from '@perennial/domain/platform/sql/lexer';
 
 /** `name` or `prefix.name`, as the server reads them, with their place in the text. */
 export type SqlName = { prefix?: string; name: string; from: number; to: number };

@@ -1,5 +1,5 @@
 /** What change capture, the freeze and a rollback need of a PostgreSQL database. Reads the catalog only. */
-import type { PostgresCaptureFacts } from '@perennial/domain/migration/check/rules';
+import type { PostgresCaptureFacts } from '@perennial/domain/delivery/migration/check/rules';
 import type pg from 'pg';
 import { usesIn } from '../cutover/sequences.ts';
 import { tableParams, withParts } from '../postgres/relations.ts';

@@ -1,4 +1,4 @@
-import type { Right } from '@perennial/domain/migration/check/rules';
+import type { Right } from '@perennial/domain/delivery/migration/check/rules';
 import { literal } from '../mysql/identifier.ts';
 import { areTriggersBlind, maySeeLag } from '../mysql/server.ts';
 import { type MysqlSession, textRows } from '../mysql/session.ts';

@@ -1,4 +1,4 @@
-import type { Right } from '@perennial/domain/migration/check/rules';
+import type { Right } from '@perennial/domain/delivery/migration/check/rules';
 import type pg from 'pg';
 import { ledgerSchema } from '../ledger/tables.ts';
 import { isOneOf, nameSql, qualified } from '../postgres/identifier.ts';

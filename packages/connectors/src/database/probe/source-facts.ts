@@ -1,4 +1,4 @@
-import type { CaptureFacts, Right } from '@perennial/domain/migration/check/rules';
+import type { CaptureFacts, Right } from '@perennial/domain/delivery/migration/check/rules';
 
 export type SourceFacts = {
   rights: Record<string, Right[]>;

@@ -1,4 +1,4 @@
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 
 export type ColumnFacts = {
   column: string;

@@ -1,5 +1,5 @@
 /** Profiles a source table in one pass and dry-runs the mapping on every row. */
-import type { RowMapper } from '@perennial/domain/migration/row/rules';
+import type { RowMapper } from '@perennial/domain/delivery/migration/row/rules';
 import { loadHash } from '../checksum/bucket-sums.ts';
 import type { ReadSpec, SourcePort } from '../ports.ts';
 import { type ColumnFacts, ColumnProfile } from './column-profile.ts';

@@ -1,5 +1,5 @@
-import type { HeldRows } from '@perennial/domain/migration/report/rules';
-import { heldRowStates } from '@perennial/domain/migration/row/rules';
+import type { HeldRows } from '@perennial/domain/delivery/migration/report/rules';
+import { heldRowStates } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import { textRows } from '../postgres/session.ts';
 

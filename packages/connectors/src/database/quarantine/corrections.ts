@@ -1,6 +1,6 @@
 /** Manual corrections of quarantined rows. The source still holds the original values. */
 import { isDeepStrictEqual } from 'node:util';
-import type { SourceRow } from '@perennial/domain/migration/row/rules';
+import type { SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import { hasLedgerTable } from '../ledger/has-table.ts';
 import type { ReadSpec } from '../ports.ts';

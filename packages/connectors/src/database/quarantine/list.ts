@@ -1,4 +1,4 @@
-import type { Rejection } from '@perennial/domain/migration/row/rules';
+import type { Rejection } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import { textRows } from '../postgres/session.ts';
 

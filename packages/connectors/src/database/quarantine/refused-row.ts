@@ -1,4 +1,4 @@
-import type { Field, SourceRow } from '@perennial/domain/migration/row/rules';
+import type { Field, SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 
 /** Restores a field from the quarantine's JSON. Bytes not marked `binary` are undecodable text. */
 export const heldField = (value: unknown): Field => {

@@ -1,4 +1,4 @@
-import type { SourceRow } from '@perennial/domain/migration/row/rules';
+import type { SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import { textRows } from '../postgres/session.ts';
 import type { OfTable } from './corrections.ts';
 import { refusedRow } from './refused-row.ts';

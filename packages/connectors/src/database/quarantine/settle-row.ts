@@ -1,4 +1,4 @@
-import type { Field, Rejection, RowMapper } from '@perennial/domain/migration/row/rules';
+import type { Field, Rejection, RowMapper } from '@perennial/domain/delivery/migration/row/rules';
 import { msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { BucketSums, loadHash } from '../checksum/bucket-sums.ts';

@@ -1,5 +1,5 @@
 /** Matches re-read source rows against the quarantine. Compares all values, since rows may have no key. */
-import type { SourceRow } from '@perennial/domain/migration/row/rules';
+import type { SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import type { Correction } from './corrections.ts';
 import type { HeldRowRead } from './refused-rows.ts';
 

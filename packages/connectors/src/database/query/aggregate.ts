@@ -1,15 +1,15 @@
 /** Groups and sums a source table in the worker, so it also works for sources without SQL. */
 
-import type { Aggregate } from '@perennial/domain/migration/plan/rules';
-import type { Field, SourceRow } from '@perennial/domain/migration/row/rules';
-import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { Aggregate } from '@perennial/domain/delivery/migration/plan/rules';
+import type { Field, SourceRow } from '@perennial/domain/delivery/migration/row/rules';
+import type { ColumnInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import {
   type Amount,
   addAmounts,
   amountText,
   parseDisplayedAmount,
   zeroAmount,
-} from '@perennial/domain/migration/value/amount';
+} from '@perennial/domain/delivery/migration/value/amount';
 import { msg } from '@perennial/messages/message';
 import type { SourcePort } from '../ports.ts';
 import { setupFault } from '../source-error.ts';

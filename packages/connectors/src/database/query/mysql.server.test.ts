@@ -1,4 +1,4 @@
-import type { SourceRow } from '@perennial/domain/migration/row/rules';
+import type { SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import { expect, onTestFinished, test } from 'vitest';
 import { mysqlMissing, mysqlTitle, startMysql } from '../../testing/mysql.ts';
 import { openSource } from '../open-source.ts';

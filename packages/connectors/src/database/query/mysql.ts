@@ -1,7 +1,7 @@
 /** A plan's query on MySQL or MariaDB. Each use has a read-only session of its own. */
 
-import { encodingsOf } from '@perennial/domain/migration/plan/encoding-of';
-import type { DatabaseSource } from '@perennial/domain/migration/plan/rules';
+import { encodingsOf } from '@perennial/domain/delivery/migration/plan/encoding-of';
+import type { DatabaseSource } from '@perennial/domain/delivery/migration/plan/rules';
 import type { FieldPacket } from 'mysql2';
 import { type AsClient, actAsClient, refuseWarnings } from '../mysql/as-client.ts';
 import { ident, literal } from '../mysql/identifier.ts';

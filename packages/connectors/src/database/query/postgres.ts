@@ -1,7 +1,7 @@
 /** A plan's query on PostgreSQL. Each use has a session of its own, in a read-only transaction that is never committed. */
 
-import type { DatabaseSource } from '@perennial/domain/migration/plan/rules';
-import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { DatabaseSource } from '@perennial/domain/delivery/migration/plan/rules';
+import type { ColumnInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type pg from 'pg';
 import { copyOut } from '../postgres/copy-text/copy-out.ts';
 import { ident } from '../postgres/identifier.ts';

@@ -1,5 +1,5 @@
-import { textSettingsOf } from '@perennial/domain/migration/plan/encoding-of';
-import type { TextSettings } from '@perennial/domain/migration/plan/rules';
+import { textSettingsOf } from '@perennial/domain/delivery/migration/plan/encoding-of';
+import type { TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
 import { mentionsIn } from '../cutover/user-triggers.ts';
 
 /**

@@ -1,8 +1,8 @@
 /** Adds a plan's `queries` to a source, as views that are copied in one chunk. */
 
-import type { Source, SourceQuery } from '@perennial/domain/migration/plan/rules';
-import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
-import { splitTableName } from '@perennial/domain/migration/schema-info/table-name';
+import type { Source, SourceQuery } from '@perennial/domain/delivery/migration/plan/rules';
+import type { TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { splitTableName } from '@perennial/domain/delivery/migration/schema-info/table-name';
 import { english, msg } from '@perennial/messages/message';
 import { mentionsIn } from '../cutover/user-triggers.ts';
 import { isUnavailable } from '../is-unavailable.ts';

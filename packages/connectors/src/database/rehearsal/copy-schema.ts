@@ -5,7 +5,7 @@ import {
   createdTables,
   redirected,
   statementsOf,
-} from '@perennial/domain/migration/target/statements';
+} from '@perennial/domain/delivery/migration/target/statements';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import type pg from 'pg';

@@ -1,4 +1,4 @@
-import type { ReplacedRows } from '@perennial/domain/migration/reconciliation/rules';
+import type { ReplacedRows } from '@perennial/domain/delivery/migration/reconciliation/rules';
 import type pg from 'pg';
 import { literal } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';

@@ -1,5 +1,5 @@
 /** Which columns may refer to a table. Many ERPs declare no foreign keys, so mappings and column names count too. */
-import type { ForeignKey } from '@perennial/domain/migration/schema-info/rules';
+import type { ForeignKey } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type { Reference } from '../delivery/port.ts';
 
 type Column = { name: string; kind: string; isCounter: boolean };

@@ -1,5 +1,5 @@
 /** Finds rows that refer to a PostgreSQL load without a foreign key. */
-import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type pg from 'pg';
 import { ident, qualified } from '../postgres/identifier.ts';
 import { introspect } from '../postgres/introspect.ts';

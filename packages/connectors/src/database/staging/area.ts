@@ -1,6 +1,6 @@
 /** A run's part of the staging server. A plan's SQL runs as the run's own role, never as the staging account. */
 import { createHash, randomBytes } from 'node:crypto';
-import type { Staging } from '@perennial/domain/migration/plan/rules';
+import type { Staging } from '@perennial/domain/delivery/migration/plan/rules';
 import type pg from 'pg';
 import { isUnavailable } from '../is-unavailable.ts';
 import { openSession } from '../postgres/session.ts';

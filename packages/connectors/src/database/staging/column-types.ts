@@ -1,7 +1,7 @@
 /** Chooses the SQL type of a staged column from all of its values. No type may change a value. */
 
-import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
-import { amountText, parseDisplayedAmount } from '@perennial/domain/migration/value/amount';
+import type { ColumnInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { amountText, parseDisplayedAmount } from '@perennial/domain/delivery/migration/value/amount';
 import { storedType } from '../bacpac/types.ts';
 import { isAmountColumn, isCodeColumn, isRatioColumn } from '../files/column-meaning.ts';
 import { exactTypes } from '../target/define-files.ts';

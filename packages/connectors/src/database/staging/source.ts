@@ -1,5 +1,5 @@
 /** A file source with filters and SQL, which run on copies of its tables in the staging database. */
-import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { ColumnInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { messageOf, msg } from '@perennial/messages/message';
 import type { ReadSpec, RowBatch, RowFault, SourcePort } from '../ports.ts';
 import { placeSql } from '../postgres/identifier.ts';

@@ -1,6 +1,6 @@
 /** The names of files and their columns in a plan's SQL. */
-import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
-import { tokensOf } from '@perennial/domain/sql/tokens';
+import type { TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { tokensOf } from '@perennial/domain/platform/sql/tokens';
 import { ident } from '../postgres/identifier.ts';
 
 const part = /"[^"]+"|[^.]+/g;

@@ -1,5 +1,5 @@
 /** Stages a source's tables when SQL first names them. */
-import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type pg from 'pg';
 import { openSession, textRows } from '../postgres/session.ts';
 import type { StagingArea } from './area.ts';

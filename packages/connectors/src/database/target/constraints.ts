@@ -1,6 +1,6 @@
 /** Tracks, suspends and validates the constraints of the written tables. */
-import type { Order } from '@perennial/domain/migration/check/order';
-import { sqlName, sqlText } from '@perennial/domain/migration/target/names';
+import type { Order } from '@perennial/domain/delivery/migration/check/order';
+import { sqlName, sqlText } from '@perennial/domain/delivery/migration/target/names';
 import type pg from 'pg';
 import { inTransaction } from '../ledger/transaction.ts';
 import { placeOf, qualified } from '../postgres/identifier.ts';

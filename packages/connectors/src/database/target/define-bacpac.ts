@@ -1,5 +1,5 @@
 /** The definition of a target for a SQL Server export. `dbo` becomes the target's schema; other schemas keep their names. */
-import { splitTableName, tableName } from '@perennial/domain/migration/schema-info/table-name';
+import { splitTableName, tableName } from '@perennial/domain/delivery/migration/schema-info/table-name';
 import {
   type Allocate,
   columnAllocator,
@@ -8,13 +8,13 @@ import {
   sqlName,
   sqlNames,
   sqlText,
-} from '@perennial/domain/migration/target/names';
+} from '@perennial/domain/delivery/migration/target/names';
 import type {
   Note,
   SchemaDefinition,
   Selection,
   TableDefinition,
-} from '@perennial/domain/migration/target/rules';
+} from '@perennial/domain/delivery/migration/target/rules';
 import { isDisabled, isUnique } from '../bacpac/describe.ts';
 import { type Element, lastName } from '../bacpac/elements.ts';
 import { objectsOf } from '../bacpac/inventory.ts';

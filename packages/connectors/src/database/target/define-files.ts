@@ -1,7 +1,11 @@
 /** The definition of a target for files, whose types and keys are inferred from all of their rows. */
-import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
-import { columnAllocator, nameAllocator, sqlName } from '@perennial/domain/migration/target/names';
-import type { Note, SchemaDefinition, TableDefinition } from '@perennial/domain/migration/target/rules';
+import type { TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { columnAllocator, nameAllocator, sqlName } from '@perennial/domain/delivery/migration/target/names';
+import type {
+  Note,
+  SchemaDefinition,
+  TableDefinition,
+} from '@perennial/domain/delivery/migration/target/rules';
 import type { SourcePort } from '../ports.ts';
 
 /** `migrate init` is interactive. Files that are not read to their end by then get text columns and no key. */

@@ -8,13 +8,13 @@ import {
   sqlName,
   sqlNames,
   sqlText,
-} from '@perennial/domain/migration/target/names';
+} from '@perennial/domain/delivery/migration/target/names';
 import type {
   ColumnDefinition,
   Note,
   SchemaDefinition,
   TableDefinition,
-} from '@perennial/domain/migration/target/rules';
+} from '@perennial/domain/delivery/migration/target/rules';
 import { repaired } from '../encoding/codec.ts';
 import { type CatalogColumn, kindOf } from '../mysql/kinds.ts';
 import type { SequenceOptions } from '../mysql/sequences.ts';

@@ -1,14 +1,14 @@
 /** The definition of a target that mirrors tables of a PostgreSQL source. */
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
-import { sqlName, sqlText } from '@perennial/domain/migration/target/names';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
+import { sqlName, sqlText } from '@perennial/domain/delivery/migration/target/names';
 import type {
   ColumnDefinition,
   Note,
   SchemaDefinition,
   Selection,
   TableDefinition,
-} from '@perennial/domain/migration/target/rules';
-import { redirected, statementsOf } from '@perennial/domain/migration/target/statements';
+} from '@perennial/domain/delivery/migration/target/rules';
+import { redirected, statementsOf } from '@perennial/domain/delivery/migration/target/statements';
 import type pg from 'pg';
 import { copyOut } from '../postgres/copy-text/copy-out.ts';
 import { decodeCopy } from '../postgres/copy-text/decode.ts';

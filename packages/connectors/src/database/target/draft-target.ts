@@ -1,17 +1,17 @@
 /** Drafts the DDL of a target from its source, and leaves out with a note whatever this target cannot create. */
 
-import { explained } from '@perennial/domain/migration/message';
-import type { Source, Target } from '@perennial/domain/migration/plan/rules';
-import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
-import { sqlName } from '@perennial/domain/migration/target/names';
-import { createTableSql, renderTarget } from '@perennial/domain/migration/target/render';
+import { explained } from '@perennial/domain/delivery/migration/message';
+import type { Source, Target } from '@perennial/domain/delivery/migration/plan/rules';
+import { isFileSource } from '@perennial/domain/delivery/migration/plan/source-kind';
+import { sqlName } from '@perennial/domain/delivery/migration/target/names';
+import { createTableSql, renderTarget } from '@perennial/domain/delivery/migration/target/render';
 import type {
   DraftedTarget,
   SchemaDefinition,
   Selection,
   TableDefinition,
-} from '@perennial/domain/migration/target/rules';
-import { headOf } from '@perennial/domain/migration/target/statements';
+} from '@perennial/domain/delivery/migration/target/rules';
+import { headOf } from '@perennial/domain/delivery/migration/target/statements';
 import type pg from 'pg';
 import { openBacpac } from '../bacpac/open.ts';
 import { suggestEncodings } from '../encoding/suggest.ts';

@@ -1,9 +1,13 @@
 /** Removes from a drafted schema the expressions for which the target computes other results than the source. */
-import type { ExpressionDifference } from '@perennial/domain/migration/check/rules';
-import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
-import { fitName, sqlName } from '@perennial/domain/migration/target/names';
-import { renderTarget } from '@perennial/domain/migration/target/render';
-import type { Note, SchemaDefinition, TableDefinition } from '@perennial/domain/migration/target/rules';
+import type { ExpressionDifference } from '@perennial/domain/delivery/migration/check/rules';
+import type { SchemaInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import { fitName, sqlName } from '@perennial/domain/delivery/migration/target/names';
+import { renderTarget } from '@perennial/domain/delivery/migration/target/render';
+import type {
+  Note,
+  SchemaDefinition,
+  TableDefinition,
+} from '@perennial/domain/delivery/migration/target/rules';
 import type pg from 'pg';
 import { type ComparedSource, withComparer } from '../expressions/comparer.ts';
 import type { MappedTable } from '../expressions/pairs.ts';

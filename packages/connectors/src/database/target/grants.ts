@@ -1,5 +1,5 @@
 /** Gives the application's role its privileges in the target, and checks that it has them. */
-import type { TablePrivilege } from '@perennial/domain/migration/schema-info/rules';
+import type { TablePrivilege } from '@perennial/domain/delivery/migration/schema-info/rules';
 import type pg from 'pg';
 import { usesIn } from '../cutover/sequences.ts';
 import { ident, placeOf, qualified } from '../postgres/identifier.ts';

@@ -1,7 +1,7 @@
 /** What the draft of a target needs of a MySQL database beyond its columns. Source: reference manuals, "information_schema". */
 
-import { encodingsOf } from '@perennial/domain/migration/plan/encoding-of';
-import type { TextSettings } from '@perennial/domain/migration/plan/rules';
+import { encodingsOf } from '@perennial/domain/delivery/migration/plan/encoding-of';
+import type { TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
 import { catalogColumns } from '../mysql/catalog.ts';
 import { literal } from '../mysql/identifier.ts';
 import { takesAnyBytes } from '../mysql/read-column.ts';

@@ -1,5 +1,5 @@
 /** Makes PostgreSQL compare texts as a collation of MySQL does. Source: MySQL reference manual, "Collation Naming Conventions". */
-import { sqlText } from '@perennial/domain/migration/target/names';
+import { sqlText } from '@perennial/domain/delivery/migration/target/names';
 import type { MysqlColumn } from './mysql-table.ts';
 
 /** Declares an object that several tables use, once, and returns its SQL name. */

@@ -1,11 +1,11 @@
 /** The PostgreSQL type and default of a MySQL column. */
 
-import { digitsOf, integerRange } from '@perennial/domain/migration/check/numbers';
-import { maxNameBytes } from '@perennial/domain/migration/schema-info/table-name';
-import { sqlText } from '@perennial/domain/migration/target/names';
-import type { Note } from '@perennial/domain/migration/target/rules';
-import { arrayText } from '@perennial/domain/migration/value/array';
-import { labelsOf } from '@perennial/domain/migration/value/conversion';
+import { digitsOf, integerRange } from '@perennial/domain/delivery/migration/check/numbers';
+import { maxNameBytes } from '@perennial/domain/delivery/migration/schema-info/table-name';
+import { sqlText } from '@perennial/domain/delivery/migration/target/names';
+import type { Note } from '@perennial/domain/delivery/migration/target/rules';
+import { arrayText } from '@perennial/domain/delivery/migration/value/array';
+import { labelsOf } from '@perennial/domain/delivery/migration/value/conversion';
 import { isAscii, repaired } from '../encoding/codec.ts';
 import { type CatalogColumn, isAddressType, kindOf } from '../mysql/kinds.ts';
 import type { Declare } from './mysql-collation.ts';

@@ -2,8 +2,8 @@
  * Translates MySQL's checks, defaults and generated columns. A translation is a proposal: the draft keeps it only if both
  * servers compute the same results. Source: MySQL reference manual, "Operator Precedence".
  */
-import { sqlName, sqlText } from '@perennial/domain/migration/target/names';
-import type { ColumnDefinition } from '@perennial/domain/migration/target/rules';
+import { sqlName, sqlText } from '@perennial/domain/delivery/migration/target/names';
+import type { ColumnDefinition } from '@perennial/domain/delivery/migration/target/rules';
 import { repaired } from '../encoding/codec.ts';
 import { type Declare, folded, padsSpaces } from './mysql-collation.ts';
 import {

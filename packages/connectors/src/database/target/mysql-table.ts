@@ -1,5 +1,5 @@
 /** A table of MySQL or MariaDB, with everything that the draft of a target needs. */
-import type { ColumnEncoding } from '@perennial/domain/migration/plan/rules';
+import type { ColumnEncoding } from '@perennial/domain/delivery/migration/plan/rules';
 import type { CatalogColumn } from '../mysql/kinds.ts';
 
 export type MysqlColumn = CatalogColumn & {

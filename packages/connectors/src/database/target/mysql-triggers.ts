@@ -1,5 +1,5 @@
 /** Trigger functions for the column attributes of MySQL that PostgreSQL lacks. */
-import { sqlText } from '@perennial/domain/migration/target/names';
+import { sqlText } from '@perennial/domain/delivery/migration/target/names';
 
 /** Emulates ON UPDATE CURRENT_TIMESTAMP: sets the column when the row changes and the statement does not set it. */
 export const touchFunction = (name: string, column: string): string =>

@@ -1,10 +1,18 @@
 /** What a target will look like after its DDL, found by running the DDL in a transaction that is rolled back. */
 
-import { columnKey } from '@perennial/domain/migration/coverage/sequences';
-import { explained } from '@perennial/domain/migration/message';
-import type { DatabaseObject, SchemaInfo, TableInfo } from '@perennial/domain/migration/schema-info/rules';
-import type { CreateTarget, DdlStage } from '@perennial/domain/migration/target/rules';
-import { createdTable, isAllowed, statementsOf } from '@perennial/domain/migration/target/statements';
+import { columnKey } from '@perennial/domain/delivery/migration/coverage/sequences';
+import { explained } from '@perennial/domain/delivery/migration/message';
+import type {
+  DatabaseObject,
+  SchemaInfo,
+  TableInfo,
+} from '@perennial/domain/delivery/migration/schema-info/rules';
+import type { CreateTarget, DdlStage } from '@perennial/domain/delivery/migration/target/rules';
+import {
+  createdTable,
+  isAllowed,
+  statementsOf,
+} from '@perennial/domain/delivery/migration/target/statements';
 import type pg from 'pg';
 import { introspect } from '../postgres/introspect.ts';
 import { rolesAndGrants } from '../postgres/roles.ts';

@@ -1,7 +1,7 @@
 /** Runs statements of a plan's `createTarget`, each exactly once per load, however often an activity is repeated. */
 import { createHash } from 'node:crypto';
-import { explained } from '@perennial/domain/migration/message';
-import { headOf, isAllowed } from '@perennial/domain/migration/target/statements';
+import { explained } from '@perennial/domain/delivery/migration/message';
+import { headOf, isAllowed } from '@perennial/domain/delivery/migration/target/statements';
 import type { Text } from '@perennial/messages/message';
 import pg from 'pg';
 import { isUnavailable } from '../is-unavailable.ts';

@@ -2,8 +2,8 @@
  * Translates the defaults, checks and index filters of SQL Server, in the normalised form that its catalogue stores. No server is
  * there to compare results with, so only forms whose meaning is certain are translated. The others return undefined.
  */
-import { sqlName, sqlText } from '@perennial/domain/migration/target/names';
-import type { ColumnDefinition } from '@perennial/domain/migration/target/rules';
+import { sqlName, sqlText } from '@perennial/domain/delivery/migration/target/names';
+import type { ColumnDefinition } from '@perennial/domain/delivery/migration/target/rules';
 
 const functions = new Map([
   ['getdate()', 'LOCALTIMESTAMP'],

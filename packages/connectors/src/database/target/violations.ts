@@ -1,4 +1,4 @@
-import type { KeyStatement } from '@perennial/domain/migration/target/statements';
+import type { KeyStatement } from '@perennial/domain/delivery/migration/target/statements';
 import type pg from 'pg';
 import { ident, nameSql, qualified } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';

@@ -1,7 +1,7 @@
 /** Two databases on one server, a table copied from one to the other, for tests of the engine. */
-import type { RowMapper, SourceRow } from '@perennial/domain/migration/row/rules';
-import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import type { RowMapper, SourceRow } from '@perennial/domain/delivery/migration/row/rules';
+import type { SchemaInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import pg from 'pg';
 import { startPostgres } from '../../testing/postgres.ts';
 import { readSums } from '../checksum/read-sums.ts';

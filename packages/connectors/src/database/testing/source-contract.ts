@@ -1,5 +1,5 @@
 /** What every source must do, whatever engine it reads. */
-import type { SourceRow } from '@perennial/domain/migration/row/rules';
+import type { SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import type { ChunkRange, ReadSpec, SourcePort } from '../ports.ts';

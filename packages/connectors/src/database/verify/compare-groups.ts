@@ -3,8 +3,8 @@
  * and query results. A target row is right if it equals one of the source rows with its key.
  */
 
-import { evidenceOf } from '@perennial/domain/migration/message';
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { evidenceOf } from '@perennial/domain/delivery/migration/message';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import { msg } from '@perennial/messages/message';
 import { loadHash } from '../checksum/bucket-sums.ts';
 import type { WantedRow } from '../delta/map-changes.ts';

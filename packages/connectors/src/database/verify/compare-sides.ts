@@ -2,7 +2,7 @@
  * Compares a table of the source, after the plan's rules, directly with the target. It trusts neither the ledger's
  * checksums nor change capture; of the run's records it reads only the quarantine.
  */
-import type { SourceRow } from '@perennial/domain/migration/row/rules';
+import type { SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import { BucketSums, loadHash } from '../checksum/bucket-sums.ts';
 import { type Difference, findDifferences } from '../checksum/find-differences.ts';
 import { readSums } from '../checksum/read-sums.ts';

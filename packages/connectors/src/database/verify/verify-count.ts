@@ -1,4 +1,4 @@
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { type TableTotals, totalsOf } from '../ledger/totals.ts';

@@ -1,5 +1,5 @@
-import type { Invariant } from '@perennial/domain/migration/plan/rules';
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import type { Invariant } from '@perennial/domain/delivery/migration/plan/rules';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import { asEvidence, msg, multiline, sentences, toField } from '@perennial/messages/message';
 import type pg from 'pg';
 import { reasonOf } from '../../errors.ts';

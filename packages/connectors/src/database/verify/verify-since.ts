@@ -2,7 +2,7 @@
  * Verifies a target that is in production. Rows written by users are exempt; all others must be unchanged
  * since the cutover.
  */
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import { asEvidence, msg, multiline, toField } from '@perennial/messages/message';
 import { bucketOf } from '../checksum/bucket-sums.ts';
 import type { Difference } from '../checksum/find-differences.ts';

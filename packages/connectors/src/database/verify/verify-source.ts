@@ -2,8 +2,8 @@
  * Re-reads and maps the source and compares it with the ledger's checksums, to prove that no row was missed
  * or has changed. Run it during the freeze.
  */
-import type { RowMapper, SourceRow } from '@perennial/domain/migration/row/rules';
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import type { RowMapper, SourceRow } from '@perennial/domain/delivery/migration/row/rules';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import { asEvidence, msg, sentences } from '@perennial/messages/message';
 import type pg from 'pg';
 import type { XXHashAPI } from 'xxhash-wasm';

@@ -1,7 +1,7 @@
 /** Verifies a loaded table: exact counts, then checksums, then the differing rows and columns. */
-import type { VerifyLevel } from '@perennial/domain/migration/plan/rules';
-import type { RowMapper } from '@perennial/domain/migration/row/rules';
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import type { VerifyLevel } from '@perennial/domain/delivery/migration/plan/rules';
+import type { RowMapper } from '@perennial/domain/delivery/migration/row/rules';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import { asEvidence, type Message, msg, multiline, sentences, toField } from '@perennial/messages/message';
 import type pg from 'pg';
 import type { BucketSums } from '../checksum/bucket-sums.ts';

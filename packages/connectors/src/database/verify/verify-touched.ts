@@ -2,7 +2,7 @@
  * Incremental verification during the freeze: reads only the rows written, by anyone, since the last full
  * verification. Together with the unchanged rows they must match the ledger.
  */
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
 import { createLedger } from '../ledger/tables.ts';
 import { sumsOfTables, type TableTotals, totalsOf } from '../ledger/totals.ts';

@@ -1,5 +1,5 @@
 /** Full verification of a table. Saves the result, so that `verifyTouched` need only read later writes. */
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import { settledUpTo } from '../delta/reverse/later-writes.ts';
 import { createLedger } from '../ledger/tables.ts';
 import { sumsOf } from '../ledger/totals.ts';

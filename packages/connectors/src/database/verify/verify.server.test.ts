@@ -1,4 +1,4 @@
-import { verdictOf } from '@perennial/domain/migration/verdict/rules';
+import { verdictOf } from '@perennial/domain/delivery/migration/verdict/rules';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { isUnavailable } from '../is-unavailable.ts';
 import { textRows } from '../postgres/session.ts';

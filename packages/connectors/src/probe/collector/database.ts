@@ -1,11 +1,12 @@
 /** Reads the sessions of a site's own databases, on a server that may hold other sites' too. */
+
+import { databaseState, forDatabase } from '@perennial/domain/delivery/site-survey/databases';
 import {
   type Collected,
   type DatabaseScope,
   collectorLimits as limits,
-} from '@perennial/domain/collector/rules';
-import type { CollectorContext } from '@perennial/domain/collector/schema';
-import { databaseState, forDatabase } from '@perennial/domain/site-survey/databases';
+} from '@perennial/domain/prevention/collector/rules';
+import type { CollectorContext } from '@perennial/domain/prevention/collector/schema';
 import { withQuery } from '../../upgrade/data/session.ts';
 import type { ProbeSite } from '../port.ts';
 import { mysqlSessions } from './mysql.ts';

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdtempSync, rmSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { probeResult } from '@perennial/domain/probe/schema';
+import { probeResult } from '@perennial/domain/prevention/probe/schema';
 import { afterAll, expect, test } from 'vitest';
 import { journalTarget } from '../../upgrade/journal/open.ts';
 import { localShell } from '../../upgrade/shell/local.ts';

@@ -1,8 +1,13 @@
 /** The collectors of a site's disks and version, and the shell that they share with logs. */
-import { type Anomaly, type Collected, collectorLimits as limits } from '@perennial/domain/collector/rules';
-import type { CollectorContext } from '@perennial/domain/collector/schema';
-import { quote } from '@perennial/domain/site-data/scripts/bash';
-import { asPlanRunsIt } from '@perennial/domain/site-test/checks';
+
+import { quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import { asPlanRunsIt } from '@perennial/domain/delivery/site-test/checks';
+import {
+  type Anomaly,
+  type Collected,
+  collectorLimits as limits,
+} from '@perennial/domain/prevention/collector/rules';
+import type { CollectorContext } from '@perennial/domain/prevention/collector/schema';
 import { maskLogEntry } from './mask-log.ts';
 
 export type Host = {

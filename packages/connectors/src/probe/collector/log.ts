@@ -1,7 +1,7 @@
 /** Reads the end of a log. Its cost does not depend on the file's size. */
 
 import { stripVTControlCharacters } from 'node:util';
-import { type Collected, collectorLimits as limits } from '@perennial/domain/collector/rules';
+import { type Collected, collectorLimits as limits } from '@perennial/domain/prevention/collector/rules';
 import { decodeOutput } from '@perennial/tabular/decode';
 import type { Host } from './host.ts';
 import { maskLogEntry } from './mask-log.ts';

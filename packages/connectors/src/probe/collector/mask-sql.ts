@@ -1,4 +1,4 @@
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
 
 /** Each may be unclosed, because servers and loggers truncate statements. */
 const token = new RegExp(

@@ -1,4 +1,4 @@
-import { collectorLimits } from '@perennial/domain/collector/rules';
+import { collectorLimits } from '@perennial/domain/prevention/collector/rules';
 import type { Query } from '../../upgrade/data/catalogue.ts';
 import { errorCodeOf } from '../outage.ts';
 import type { Row } from '../reader.ts';

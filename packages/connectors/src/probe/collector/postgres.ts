@@ -1,4 +1,4 @@
-import { collectorLimits } from '@perennial/domain/collector/rules';
+import { collectorLimits } from '@perennial/domain/prevention/collector/rules';
 import { maskSql } from './mask-sql.ts';
 import type { Session, SessionReader } from './sessions.ts';
 

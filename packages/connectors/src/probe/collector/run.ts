@@ -2,8 +2,8 @@ import {
   type Collected,
   type CollectorProbe,
   collectorLimits as limits,
-} from '@perennial/domain/collector/rules';
-import { collectorContext } from '@perennial/domain/collector/schema';
+} from '@perennial/domain/prevention/collector/rules';
+import { collectorContext } from '@perennial/domain/prevention/collector/schema';
 import { withoutControls } from '@perennial/domain/text/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';

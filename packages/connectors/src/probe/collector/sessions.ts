@@ -4,7 +4,7 @@ import {
   type Collected,
   collectorLimits as limits,
   noSession,
-} from '@perennial/domain/collector/rules';
+} from '@perennial/domain/prevention/collector/rules';
 import type { Query } from '../../upgrade/data/catalogue.ts';
 
 export type Session = {

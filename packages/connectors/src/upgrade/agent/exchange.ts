@@ -1,19 +1,19 @@
 /** Sends one agent message and verifies the reply. */
 import { randomUUID } from 'node:crypto';
-import { isSignedBy, signText } from '@perennial/domain/upgrade/agent/keys';
+import { isSignedBy, signText } from '@perennial/domain/delivery/upgrade/agent/keys';
 import {
   type AgentRefusal,
   agentProtocol,
   platformHeader,
   protocolHeader,
   signatureHeader,
-} from '@perennial/domain/upgrade/agent/rules';
+} from '@perennial/domain/delivery/upgrade/agent/rules';
 import {
   type AgentConfig,
   type AgentMessage,
   type AgentReply,
   agentReply,
-} from '@perennial/domain/upgrade/agent/schema';
+} from '@perennial/domain/delivery/upgrade/agent/schema';
 
 /** The reply is unsigned or belongs to another message. None of its tasks were run. */
 export class ReplyRefused extends Error {

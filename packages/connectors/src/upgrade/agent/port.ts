@@ -1,4 +1,4 @@
-import type { AgentAnswer, AgentTask } from '@perennial/domain/upgrade/agent/task';
+import type { AgentAnswer, AgentTask } from '@perennial/domain/delivery/upgrade/agent/task';
 
 /** One agent's task queue. */
 export type AgentBox = {

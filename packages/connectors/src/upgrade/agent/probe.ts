@@ -1,9 +1,10 @@
 /** The agent's side of a probe from a signed plan. */
-import { methodOf, probeLimits } from '@perennial/domain/probe/rules';
-import type { AgentConfig } from '@perennial/domain/upgrade/agent/schema';
-import type { AgentAnswer, ProbeWork } from '@perennial/domain/upgrade/agent/task';
-import type { Measurement } from '@perennial/domain/upgrade/health/rules';
-import type { Probe } from '@perennial/domain/upgrade/plan/rules';
+
+import type { AgentConfig } from '@perennial/domain/delivery/upgrade/agent/schema';
+import type { AgentAnswer, ProbeWork } from '@perennial/domain/delivery/upgrade/agent/task';
+import type { Measurement } from '@perennial/domain/delivery/upgrade/health/rules';
+import type { Probe } from '@perennial/domain/delivery/upgrade/plan/rules';
+import { methodOf, probeLimits } from '@perennial/domain/prevention/probe/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
 import { secretsOf } from '../../probe/http-request.ts';
 import { agentSecrets } from '../../probe/site.ts';

@@ -5,13 +5,13 @@
 
 import { setMaxListeners } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
+import { planOf, refusalOfTask } from '@perennial/domain/delivery/upgrade/agent/authorize';
+import { refusalOfNames } from '@perennial/domain/delivery/upgrade/agent/covered';
+import type { AgentRefusal } from '@perennial/domain/delivery/upgrade/agent/rules';
+import type { AgentReply } from '@perennial/domain/delivery/upgrade/agent/schema';
+import type { AgentAnswer, AgentTask } from '@perennial/domain/delivery/upgrade/agent/task';
+import type { SitePart } from '@perennial/domain/delivery/upgrade/plan/hash';
 import { backOffMs } from '@perennial/domain/time/back-off';
-import { planOf, refusalOfTask } from '@perennial/domain/upgrade/agent/authorize';
-import { refusalOfNames } from '@perennial/domain/upgrade/agent/covered';
-import type { AgentRefusal } from '@perennial/domain/upgrade/agent/rules';
-import type { AgentReply } from '@perennial/domain/upgrade/agent/schema';
-import type { AgentAnswer, AgentTask } from '@perennial/domain/upgrade/agent/task';
-import type { SitePart } from '@perennial/domain/upgrade/plan/hash';
 import { type LinkOptions, serveLink } from '../../database/link/at-agent.ts';
 import type { AgentChecks } from '../../probe/agent-checks.ts';
 import { OrderRefused } from '../errors.ts';

@@ -1,7 +1,7 @@
 /** The target of a firewalled site, whose agent polls for tasks and reports results. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { AgentAnswer, AgentWork } from '@perennial/domain/upgrade/agent/task';
+import type { AgentAnswer, AgentWork } from '@perennial/domain/delivery/upgrade/agent/task';
 import { msg } from '@perennial/messages/message';
 import { OrderRefused, SiteUnavailable } from '../errors.ts';
 import type { UpgradeTarget, Waiting } from '../ports.ts';

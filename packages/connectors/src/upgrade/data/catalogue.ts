@@ -1,6 +1,6 @@
 /** What the comparison needs of a database engine. */
 import { hash } from 'node:crypto';
-import type { TableChecksums } from '@perennial/domain/upgrade/data/schema';
+import type { TableChecksums } from '@perennial/domain/delivery/upgrade/data/schema';
 import type { Reader } from '../../probe/reader.ts';
 import { isPermissionDenied } from '../../probe/sql.ts';
 

@@ -1,8 +1,8 @@
 /** Lists a site's file folders with a checksum of each file, and compares two listings, at the site. */
-import type { SiteData } from '@perennial/domain/site-data/rules';
-import { bash, quote } from '@perennial/domain/site-data/scripts/bash';
+import type { SiteData } from '@perennial/domain/delivery/site-data/rules';
+import { bash, quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import type { FileListing, FilesRequest } from '@perennial/domain/delivery/upgrade/data/schema';
 import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
-import type { FileListing, FilesRequest } from '@perennial/domain/upgrade/data/schema';
 import type { RunScript } from '../ports.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Splits SHOW CREATE TABLE into objects. Unlike information_schema, it is complete on every server and needs only SELECT. */
-import type { StoredObject } from '@perennial/domain/upgrade/data/schema';
+import type { StoredObject } from '@perennial/domain/delivery/upgrade/data/schema';
 import { digestOf } from './catalogue.ts';
 
 /** Loading a dump gives the literals in an expression the character set of the loading session. */

@@ -1,5 +1,5 @@
+import type { StoredObject } from '@perennial/domain/delivery/upgrade/data/schema';
 import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
-import type { StoredObject } from '@perennial/domain/upgrade/data/schema';
 import { digestOf, type Query, unlessDenied } from './catalogue.ts';
 
 const wildcards: Record<string, string> = { '%': '.*', _: '.' };

@@ -1,5 +1,5 @@
 /** How MySQL hashes a row's values. */
-import type { Method } from '@perennial/domain/upgrade/data/schema';
+import type { Method } from '@perennial/domain/delivery/upgrade/data/schema';
 import { type Column, modulus, type RowHashes } from './catalogue.ts';
 
 type ColumnType = { type: string; charset: string | null | undefined; length: number };

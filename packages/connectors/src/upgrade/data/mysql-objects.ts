@@ -1,4 +1,4 @@
-import type { ObjectList, StoredObject } from '@perennial/domain/upgrade/data/schema';
+import type { ObjectList, StoredObject } from '@perennial/domain/delivery/upgrade/data/schema';
 import { errorCodeOf } from '../../probe/outage.ts';
 import { digestOf, type Query, unlessDenied } from './catalogue.ts';
 import { quoted } from './mysql.ts';

@@ -1,4 +1,4 @@
-import type { Method } from '@perennial/domain/upgrade/data/schema';
+import type { Method } from '@perennial/domain/delivery/upgrade/data/schema';
 import { replicaQueries } from '../../probe/sql.ts';
 import { type Catalogue, type Query, replica, tablesIn } from './catalogue.ts';
 import { mysqlMethods } from './mysql-hashes.ts';

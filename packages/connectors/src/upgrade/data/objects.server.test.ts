@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { tableDifferences } from '@perennial/domain/upgrade/data/differences';
-import { objectDifferences } from '@perennial/domain/upgrade/data/object-differences';
+import { tableDifferences } from '@perennial/domain/delivery/upgrade/data/differences';
+import { objectDifferences } from '@perennial/domain/delivery/upgrade/data/object-differences';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { mariadbMissing, startMariadb } from '../../testing/mariadb.ts';
 import { mysqlMissing, startMysql } from '../../testing/mysql.ts';

@@ -1,6 +1,6 @@
 /** Lists what a database holds besides rows. Definitions are hashed, because they can contain values. */
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import type { ObjectList, TableChecksums } from '@perennial/domain/upgrade/data/schema';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
+import type { ObjectList, TableChecksums } from '@perennial/domain/delivery/upgrade/data/schema';
 import { pageBytes, type Query } from './catalogue.ts';
 import { mysqlObjects } from './mysql-objects.ts';
 import { postgresObjects } from './postgres-objects.ts';

@@ -1,4 +1,4 @@
-import type { ObjectList, StoredObject } from '@perennial/domain/upgrade/data/schema';
+import type { ObjectList, StoredObject } from '@perennial/domain/delivery/upgrade/data/schema';
 import pg from 'pg';
 import type { Row } from '../../probe/reader.ts';
 import { digestOf, type Query, unlessDenied } from './catalogue.ts';

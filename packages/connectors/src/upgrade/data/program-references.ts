@@ -1,7 +1,7 @@
 /** Finds removed tables and columns in a stored program. Neither engine checks these names until the program runs. */
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import { folded, isOneOf, type Token } from '@perennial/domain/sql/tokens';
-import type { RemovedName, StaleName } from '@perennial/domain/upgrade/data/schema';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
+import type { RemovedName, StaleName } from '@perennial/domain/delivery/upgrade/data/schema';
+import { folded, isOneOf, type Token } from '@perennial/domain/platform/sql/tokens';
 import { type Source, sourcesIn, statementsOf } from './program-tokens.ts';
 
 /** `table` is that of a trigger. */

@@ -1,6 +1,6 @@
 /** Splits the body of a trigger, routine or event into statements, and finds the tables of each. */
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import { isOneOf, type Token, tokensOf } from '@perennial/domain/sql/tokens';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
+import { isOneOf, type Token, tokensOf } from '@perennial/domain/platform/sql/tokens';
 
 export const statementsOf = (engine: DatabaseEngine, body: string): Token[][] => {
   const statements: Token[][] = [[]];

@@ -1,7 +1,7 @@
 /** Lists the triggers, routines and events that name something removed. Their bodies are not returned. */
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import { folded } from '@perennial/domain/sql/tokens';
-import type { ObjectList, RemovedName } from '@perennial/domain/upgrade/data/schema';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
+import type { ObjectList, RemovedName } from '@perennial/domain/delivery/upgrade/data/schema';
+import { folded } from '@perennial/domain/platform/sql/tokens';
 import type { Query } from './catalogue.ts';
 import { withCatalogue } from './postgres-definitions.ts';
 import { staleNamesIn } from './program-references.ts';

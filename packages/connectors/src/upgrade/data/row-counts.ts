@@ -1,6 +1,6 @@
 /** Counts added, changed and deleted rows from two listings, at the site. */
-import { quote } from '@perennial/domain/site-data/scripts/bash';
-import type { RowCounts, RowsRequest } from '@perennial/domain/upgrade/data/schema';
+import { quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import type { RowCounts, RowsRequest } from '@perennial/domain/delivery/upgrade/data/schema';
 import type { RunScript } from '../ports.ts';
 import { fileOf, folderOf } from './row-listing.ts';
 import { firstCell } from './sums.ts';

@@ -4,7 +4,7 @@ import { appendFileSync } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { quote } from '@perennial/domain/site-data/scripts/bash';
+import { quote } from '@perennial/domain/delivery/site-data/scripts/bash';
 import type { RunScript } from '../ports.ts';
 
 export const folderOf = (listing: string): string => `.perennial/listings/${quote(listing)}.rows`;

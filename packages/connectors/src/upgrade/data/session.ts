@@ -1,5 +1,5 @@
 /** A read-only session for our own queries of a site's database. */
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
 import { isMysqlAddress } from '../../database/mysql/address.ts';
 import type { DatabaseAddress } from '../../probe/port.ts';
 import { readerFor } from '../../probe/sql.ts';

@@ -1,5 +1,5 @@
 /** Adds up a table's hashes in one scan: in total, by group or by row. */
-import type { TableChecksum } from '@perennial/domain/upgrade/data/schema';
+import type { TableChecksum } from '@perennial/domain/delivery/upgrade/data/schema';
 import { modulus, type Query, type RowHashes } from './catalogue.ts';
 
 /** A power of two. */

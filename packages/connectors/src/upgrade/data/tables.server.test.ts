@@ -1,5 +1,5 @@
-import { declarationOf, undeclared } from '@perennial/domain/upgrade/data/declared-rows';
-import { inAddedParts, tableDifferences } from '@perennial/domain/upgrade/data/differences';
+import { declarationOf, undeclared } from '@perennial/domain/delivery/upgrade/data/declared-rows';
+import { inAddedParts, tableDifferences } from '@perennial/domain/delivery/upgrade/data/differences';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startErpDatabase } from '../../testing/erp-databases.ts';
 import { mariadbMissing } from '../../testing/mariadb.ts';

@@ -1,8 +1,12 @@
 /** Row counts and checksums of every table. The server computes the hashes, so no row leaves it. */
 import { hash } from 'node:crypto';
-import type { DataNames } from '@perennial/domain/site-data/rules';
-import { isNamed, namesIn } from '@perennial/domain/upgrade/data/names';
-import type { TableChecksum, TableChecksums, TablesRequest } from '@perennial/domain/upgrade/data/schema';
+import type { DataNames } from '@perennial/domain/delivery/site-data/rules';
+import { isNamed, namesIn } from '@perennial/domain/delivery/upgrade/data/names';
+import type {
+  TableChecksum,
+  TableChecksums,
+  TablesRequest,
+} from '@perennial/domain/delivery/upgrade/data/schema';
 import { reasonOf } from '../../errors.ts';
 import { isPermissionDenied } from '../../probe/sql.ts';
 import type { RunScript } from '../ports.ts';

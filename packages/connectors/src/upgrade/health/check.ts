@@ -4,8 +4,8 @@ import {
   type HealthBefore,
   type HealthResult,
   type Measurement,
-} from '@perennial/domain/upgrade/health/rules';
-import type { HealthCheck } from '@perennial/domain/upgrade/plan/rules';
+} from '@perennial/domain/delivery/upgrade/health/rules';
+import type { HealthCheck } from '@perennial/domain/delivery/upgrade/plan/rules';
 import type { Waiting } from '../ports.ts';
 import { measure } from './measure.ts';
 import type { ProbedSite } from './site.ts';

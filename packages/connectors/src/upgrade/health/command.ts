@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
-import { quote } from '@perennial/domain/site-data/scripts/bash';
-import { wholeValue } from '@perennial/domain/upgrade/health/invariant';
-import type { Measurement } from '@perennial/domain/upgrade/health/rules';
+import { quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import { wholeValue } from '@perennial/domain/delivery/upgrade/health/invariant';
+import type { Measurement } from '@perennial/domain/delivery/upgrade/health/rules';
 import { asEvidence, type Coded, msg } from '@perennial/messages/message';
 import { codedEvidence } from '../../evidence.ts';
 import type { QuestionAnswer } from '../ports.ts';

@@ -1,7 +1,7 @@
 /** Invariants whose `before` was measured by a release that kept only the first cell, or the end of an output. */
-import { carriedValue, firstCellsOf } from '@perennial/domain/upgrade/health/invariant';
-import { evaluateInvariant, type HealthResult } from '@perennial/domain/upgrade/health/rules';
-import type { Invariant } from '@perennial/domain/upgrade/plan/rules';
+import { carriedValue, firstCellsOf } from '@perennial/domain/delivery/upgrade/health/invariant';
+import { evaluateInvariant, type HealthResult } from '@perennial/domain/delivery/upgrade/health/rules';
+import type { Invariant } from '@perennial/domain/delivery/upgrade/plan/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
 import type { Waiting } from '../ports.ts';
 import { measure } from './measure.ts';

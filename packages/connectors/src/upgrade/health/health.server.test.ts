@@ -1,4 +1,4 @@
-import type { HealthCheck, Probe } from '@perennial/domain/upgrade/plan/rules';
+import type { HealthCheck, Probe } from '@perennial/domain/delivery/upgrade/plan/rules';
 import pg from 'pg';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { localDeps } from '../../testing/deps.ts';

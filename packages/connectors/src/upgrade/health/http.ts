@@ -1,5 +1,5 @@
-import type { Probe, ProbeResult } from '@perennial/domain/probe/rules';
-import type { Measurement } from '@perennial/domain/upgrade/health/rules';
+import type { Measurement } from '@perennial/domain/delivery/upgrade/health/rules';
+import type { Probe, ProbeResult } from '@perennial/domain/prevention/probe/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { asEvidence, asParam, evidenceIn, msg } from '@perennial/messages/message';
 import { shownStatuses } from '../../probe/http.ts';

@@ -1,9 +1,9 @@
 /** Takes one measurement with a plan's probe. An error gives a measurement without a value, with the reason as evidence. */
 
-import { measuredValue } from '@perennial/domain/upgrade/health/invariant';
-import type { Measurement } from '@perennial/domain/upgrade/health/rules';
-import { probeOfPlan } from '@perennial/domain/upgrade/plan/probe/translate';
-import type { Probe } from '@perennial/domain/upgrade/plan/rules';
+import { measuredValue } from '@perennial/domain/delivery/upgrade/health/invariant';
+import type { Measurement } from '@perennial/domain/delivery/upgrade/health/rules';
+import { probeOfPlan } from '@perennial/domain/delivery/upgrade/plan/probe/translate';
+import type { Probe } from '@perennial/domain/delivery/upgrade/plan/rules';
 import { asEvidence, asParam, evidenceIn, msg, withoutCode } from '@perennial/messages/message';
 import { causeOf } from '../../errors.ts';
 import { codedEvidence } from '../../evidence.ts';

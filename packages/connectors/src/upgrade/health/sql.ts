@@ -1,6 +1,6 @@
-import type { ProbeResult } from '@perennial/domain/probe/rules';
-import { wholeValue } from '@perennial/domain/upgrade/health/invariant';
-import type { Measurement } from '@perennial/domain/upgrade/health/rules';
+import { wholeValue } from '@perennial/domain/delivery/upgrade/health/invariant';
+import type { Measurement } from '@perennial/domain/delivery/upgrade/health/rules';
+import type { ProbeResult } from '@perennial/domain/prevention/probe/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
 import { shownValue } from '../../probe/port.ts';

@@ -1,8 +1,8 @@
 /** The worker's side of a probe that a site's agent runs. */
 
-import { destinationOf } from '@perennial/domain/net/destination';
-import type { Measurement } from '@perennial/domain/upgrade/health/rules';
-import type { Probe } from '@perennial/domain/upgrade/plan/rules';
+import type { Measurement } from '@perennial/domain/delivery/upgrade/health/rules';
+import type { Probe } from '@perennial/domain/delivery/upgrade/plan/rules';
+import { destinationOf } from '@perennial/domain/platform/net/destination';
 import { CodedError } from '@perennial/messages/coded-error';
 import { asEvidence, msg } from '@perennial/messages/message';
 import { askAgent } from '../agent/target.ts';

@@ -1,4 +1,4 @@
-import type { Measurement } from '@perennial/domain/upgrade/health/rules';
+import type { Measurement } from '@perennial/domain/delivery/upgrade/health/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
 import { shownUrl } from '../../http/target.ts';
 import { fieldOf, readJson } from '../../probe/json.ts';

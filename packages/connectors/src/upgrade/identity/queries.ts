@@ -1,5 +1,5 @@
 /** Each query returns `instance lineage role` as one value. It changes nothing and needs no privilege. */
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
 
 /** A clone keeps the system identifier, but its server was started at another microsecond. */
 const postgresql = `

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { compareRoutes, sharedRoute } from '@perennial/domain/site-data/identity';
+import { compareRoutes, sharedRoute } from '@perennial/domain/delivery/site-data/identity';
 import { expect, onTestFinished, test } from 'vitest';
 import { freePort } from '../../testing/free-port.ts';
 import { mariadbMissing, startMariadb } from '../../testing/mariadb.ts';

@@ -3,12 +3,12 @@ import {
   type DatabaseRoute,
   databaseIdentity,
   type ReachedDatabase,
-} from '@perennial/domain/site-data/identity';
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import { quote } from '@perennial/domain/site-data/scripts/bash';
-import { preamble, readUrl } from '@perennial/domain/site-data/scripts/common';
-import { mysql } from '@perennial/domain/site-data/scripts/mysql';
-import { postgresql } from '@perennial/domain/site-data/scripts/postgresql';
+} from '@perennial/domain/delivery/site-data/identity';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
+import { quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import { preamble, readUrl } from '@perennial/domain/delivery/site-data/scripts/common';
+import { mysql } from '@perennial/domain/delivery/site-data/scripts/mysql';
+import { postgresql } from '@perennial/domain/delivery/site-data/scripts/postgresql';
 import { shorten } from '@perennial/domain/text/rules';
 import { isMysqlAddress } from '../../database/mysql/address.ts';
 import { reasonOf } from '../../errors.ts';

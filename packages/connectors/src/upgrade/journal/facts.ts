@@ -1,4 +1,4 @@
-import type { SiteFacts } from '@perennial/domain/upgrade/target/rules';
+import type { SiteFacts } from '@perennial/domain/delivery/upgrade/target/rules';
 
 /** Parses `name=value` lines, ignoring unknown and invalid ones. */
 export const parseFacts = (output: string): SiteFacts => {

@@ -1,9 +1,9 @@
 /** Builds the shell program that installs `steps.sh` at a site, if missing, and calls it. */
 
 import { createHash } from 'node:crypto';
-import { connectionParts } from '@perennial/domain/site-data/connection-parts';
-import { quote } from '@perennial/domain/site-data/scripts/bash';
-import { artefactFolder } from '@perennial/domain/upgrade/target/rules';
+import { connectionParts } from '@perennial/domain/delivery/site-data/connection-parts';
+import { quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import { artefactFolder } from '@perennial/domain/delivery/upgrade/target/rules';
 import { stepsText } from './text.ts';
 
 const version = createHash('sha256').update(stepsText).digest('hex').slice(0, 12);

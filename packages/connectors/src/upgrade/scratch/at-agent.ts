@@ -1,5 +1,5 @@
-import type { AgentTask } from '@perennial/domain/upgrade/agent/task';
-import type { SitePart } from '@perennial/domain/upgrade/plan/hash';
+import type { AgentTask } from '@perennial/domain/delivery/upgrade/agent/task';
+import type { SitePart } from '@perennial/domain/delivery/upgrade/plan/hash';
 import { msg } from '@perennial/messages/message';
 import type { AgentSite } from '../agent/probe.ts';
 import { OrderRefused } from '../errors.ts';

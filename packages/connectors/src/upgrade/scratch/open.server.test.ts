@@ -1,9 +1,9 @@
 /** Scratch copies of a site that is reached over SSH. */
 import { existsSync } from 'node:fs';
-import { databaseEngines } from '@perennial/domain/site-data/rules';
-import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
-import { step as stepSchema } from '@perennial/domain/upgrade/plan/schema';
-import { scratchSteps } from '@perennial/domain/upgrade/rehearsal/steps';
+import { databaseEngines } from '@perennial/domain/delivery/site-data/rules';
+import { builtInPrerequisites, builtInSteps } from '@perennial/domain/delivery/site-data/steps';
+import { step as stepSchema } from '@perennial/domain/delivery/upgrade/plan/schema';
+import { scratchSteps } from '@perennial/domain/delivery/upgrade/rehearsal/steps';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { runProbe } from '../../probe/run.ts';
 import { erpPassword, startErpDatabase } from '../../testing/erp-databases.ts';

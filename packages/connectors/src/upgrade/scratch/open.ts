@@ -1,9 +1,9 @@
 /** Opens a site's scratch copy. Only the steps that make and remove it run at the live site; nothing falls back to that. */
 
-import { quote } from '@perennial/domain/site-data/scripts/bash';
+import { quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import type { Recipe } from '@perennial/domain/delivery/upgrade/plan/rules';
+import { readyFile } from '@perennial/domain/delivery/upgrade/rehearsal/schema';
 import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
-import type { Recipe } from '@perennial/domain/upgrade/plan/rules';
-import { readyFile } from '@perennial/domain/upgrade/rehearsal/schema';
 import { msg, type Text } from '@perennial/messages/message';
 import { OrderRefused } from '../errors.ts';
 import { journalTarget } from '../journal/open.ts';

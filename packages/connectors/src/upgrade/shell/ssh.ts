@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import type { SshLogin } from '@perennial/domain/upgrade/target/rules';
+import type { SshLogin } from '@perennial/domain/delivery/upgrade/target/rules';
 import { errorText } from '@perennial/messages/coded-error';
 import { labelled, msg, type Text } from '@perennial/messages/message';
 import type { Client, ClientChannel, ServerHostKeyAlgorithm } from 'ssh2';

@@ -1,7 +1,12 @@
 /** Handles one request of a survey in this process: the worker, or an agent. */
-import { connectionParts } from '@perennial/domain/site-data/connection-parts';
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import type { Findings, FoundItem, SurveyAnswer, SurveyRequest } from '@perennial/domain/site-survey/schema';
+import { connectionParts } from '@perennial/domain/delivery/site-data/connection-parts';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
+import type {
+  Findings,
+  FoundItem,
+  SurveyAnswer,
+  SurveyRequest,
+} from '@perennial/domain/delivery/site-survey/schema';
 import type { Query } from '../data/catalogue.ts';
 import { listObjects } from '../data/objects.ts';
 import { type Database, withQuery } from '../data/session.ts';

@@ -1,6 +1,6 @@
 /** The agent's side of a survey. It needs no signature, so it stays within the agent's folder and database server. */
-import type { SurveyAnswer, SurveyRequest } from '@perennial/domain/site-survey/schema';
-import type { SitePart } from '@perennial/domain/upgrade/plan/hash';
+import type { SurveyAnswer, SurveyRequest } from '@perennial/domain/delivery/site-survey/schema';
+import type { SitePart } from '@perennial/domain/delivery/upgrade/plan/hash';
 import { english } from '@perennial/messages/message';
 import { type AgentSite, databaseUrlsOf } from '../agent/probe.ts';
 import type { UpgradeTarget } from '../ports.ts';

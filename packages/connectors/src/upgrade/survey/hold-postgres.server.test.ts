@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { builtInSteps } from '@perennial/domain/site-data/steps';
+import { builtInSteps } from '@perennial/domain/delivery/site-data/steps';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { heldSite } from '../../testing/held-site.ts';

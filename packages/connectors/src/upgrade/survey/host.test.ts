@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { inEachDatabase } from '@perennial/domain/site-data/each-database';
+import { inEachDatabase } from '@perennial/domain/delivery/site-data/each-database';
 import { expect, onTestFinished, test } from 'vitest';
 import { journalTarget } from '../journal/open.ts';
 import { localShell } from '../shell/local.ts';

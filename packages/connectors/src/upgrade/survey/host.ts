@@ -1,6 +1,6 @@
 /** Finds links, configuration files and cron jobs on a site's machine. It runs none of the vendor's scripts, and writes nothing. */
-import { bash, quote } from '@perennial/domain/site-data/scripts/bash';
-import type { Findings, FoundItem, SurveyRequest } from '@perennial/domain/site-survey/schema';
+import { bash, quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import type { Findings, FoundItem, SurveyRequest } from '@perennial/domain/delivery/site-survey/schema';
 import { english } from '@perennial/messages/message';
 import type { UpgradeTarget } from '../ports.ts';
 import { endOf } from '../redact.ts';

@@ -1,7 +1,7 @@
 /** Lists the databases on a site's server, from its catalogue alone. */
 import { hash } from 'node:crypto';
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import type { SurveyAnswer } from '@perennial/domain/site-survey/schema';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
+import type { SurveyAnswer } from '@perennial/domain/delivery/site-survey/schema';
 import type { Query } from '../data/catalogue.ts';
 
 const queries: Record<DatabaseEngine, Record<'home' | 'databases', string>> = {

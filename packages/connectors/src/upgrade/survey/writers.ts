@@ -1,5 +1,5 @@
 /** The accounts, sessions and scheduled jobs that can write to a site's databases. */
-import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
+import type { DatabaseEngine } from '@perennial/domain/delivery/site-data/rules';
 import {
   cronDatabase,
   cronHidesJobs,
@@ -8,13 +8,13 @@ import {
   mysqlJobs,
   mysqlSeesSessions,
   postgresAccounts,
-} from '@perennial/domain/site-data/scripts/hold-queries';
+} from '@perennial/domain/delivery/site-data/scripts/hold-queries';
 import {
   type BlindSpot,
   type Findings,
   type FoundItem,
   obstacles,
-} from '@perennial/domain/site-survey/schema';
+} from '@perennial/domain/delivery/site-survey/schema';
 import { isPermissionDenied } from '../../probe/sql.ts';
 import type { Query } from '../data/catalogue.ts';
 

@@ -1,5 +1,5 @@
 /** Sends a tool call to the site's agent, or carries it out from the worker. */
-import type { ToolCall, ToolResults } from '@perennial/domain/upgrade/agent/tool-call';
+import type { ToolCall, ToolResults } from '@perennial/domain/delivery/upgrade/agent/tool-call';
 import { msg } from '@perennial/messages/message';
 import { directSite } from '../../probe/site.ts';
 import { askAgent } from '../agent/target.ts';

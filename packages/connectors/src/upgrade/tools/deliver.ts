@@ -1,7 +1,7 @@
-import type { Artefact } from '@perennial/domain/release/rules';
-import { quote } from '@perennial/domain/site-data/scripts/bash';
-import type { ToolResults } from '@perennial/domain/upgrade/agent/tool-call';
-import { artefactFolder } from '@perennial/domain/upgrade/target/rules';
+import type { Artefact } from '@perennial/domain/delivery/release/rules';
+import { quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import type { ToolResults } from '@perennial/domain/delivery/upgrade/agent/tool-call';
+import { artefactFolder } from '@perennial/domain/delivery/upgrade/target/rules';
 import type { RunScript } from '../ports.ts';
 
 const timeoutMs = 5 * 60_000;

@@ -1,5 +1,5 @@
-import { quote } from '@perennial/domain/site-data/scripts/bash';
-import type { ToolCall } from '@perennial/domain/upgrade/agent/tool-call';
+import { quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import type { ToolCall } from '@perennial/domain/delivery/upgrade/agent/tool-call';
 import type { RunScript } from '../ports.ts';
 
 const folderOf = (key: string): string => `"$site"/.perennial/backups/${quote(key.replaceAll('/', '_'))}`;

@@ -1,8 +1,8 @@
 /** Removes one thing that an upgrade has left at a site. The site builds each path itself, and follows no link. */
-import { bash, quote } from '@perennial/domain/site-data/scripts/bash';
-import { backupRoot } from '@perennial/domain/site-data/scripts/common';
-import { type RemoveCall, removeCall } from '@perennial/domain/upgrade/agent/tool-call';
-import { artefactFolder } from '@perennial/domain/upgrade/target/rules';
+import { bash, quote } from '@perennial/domain/delivery/site-data/scripts/bash';
+import { backupRoot } from '@perennial/domain/delivery/site-data/scripts/common';
+import { type RemoveCall, removeCall } from '@perennial/domain/delivery/upgrade/agent/tool-call';
+import { artefactFolder } from '@perennial/domain/delivery/upgrade/target/rules';
 import type { RunScript } from '../ports.ts';
 
 const timeoutMs = 5 * 60_000;

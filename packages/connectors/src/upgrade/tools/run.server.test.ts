@@ -3,7 +3,7 @@ import { hash, randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { artefactLimits } from '@perennial/domain/release/rules';
+import { artefactLimits } from '@perennial/domain/delivery/release/rules';
 import { expect, onTestFinished, test } from 'vitest';
 import { sshdMissing, startSshd } from '../../testing/sshd.ts';
 import { journalTarget } from '../journal/open.ts';

@@ -1,7 +1,7 @@
 /** Carries out a tool call from this process: the worker, or an agent. */
-import type { ToolCall, ToolResults } from '@perennial/domain/upgrade/agent/tool-call';
-import type { TableChecksums, TablesRequest } from '@perennial/domain/upgrade/data/schema';
-import type { SitePart } from '@perennial/domain/upgrade/plan/hash';
+import type { ToolCall, ToolResults } from '@perennial/domain/delivery/upgrade/agent/tool-call';
+import type { TableChecksums, TablesRequest } from '@perennial/domain/delivery/upgrade/data/schema';
+import type { SitePart } from '@perennial/domain/delivery/upgrade/plan/hash';
 import { isPermissionDenied } from '../../probe/sql.ts';
 import { listFiles } from '../data/files.ts';
 import { listObjects, pageOfObjects } from '../data/objects.ts';

@@ -1,9 +1,9 @@
 /** Changes of the last quarter: three that held, and one that was rolled back. */
 
-import { dayMs, hourMs } from '@perennial/domain/calendar/dates';
-import type { ChangeContent, ChangeStep } from '@perennial/domain/change/rules';
+import { dayMs, hourMs } from '@perennial/domain/contracts/calendar/dates';
+import type { ChangeContent, ChangeStep } from '@perennial/domain/delivery/change/rules';
+import { checkKinds } from '@perennial/domain/desk/ticket/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { checkKinds } from '@perennial/domain/ticket/rules';
 import type { Store } from '@perennial/features/store';
 
 type Change = Pick<ChangeContent, 'kind' | 'title' | 'reason' | 'modules' | 'impact'> & {

@@ -1,11 +1,11 @@
 /** A ticket of the demo's past as intake would have opened it. */
-import type { CalendarLookup } from '@perennial/domain/calendar/hours';
-import type { Contract } from '@perennial/domain/contract/rules';
-import { termsFor } from '@perennial/domain/contract/terms';
-import { firstClocks } from '@perennial/domain/sla/first-clocks';
-import { openRecord } from '@perennial/domain/ticket/open';
-import type { GroupRef, TicketContext } from '@perennial/domain/ticket/record/rules';
-import { faultClasses, requestKinds } from '@perennial/domain/ticket/rules';
+import type { CalendarLookup } from '@perennial/domain/contracts/calendar/hours';
+import type { Contract } from '@perennial/domain/contracts/contract/rules';
+import { termsFor } from '@perennial/domain/contracts/contract/terms';
+import { firstClocks } from '@perennial/domain/contracts/sla/first-clocks';
+import { openRecord } from '@perennial/domain/desk/ticket/open';
+import type { GroupRef, TicketContext } from '@perennial/domain/desk/ticket/record/rules';
+import { faultClasses, requestKinds } from '@perennial/domain/desk/ticket/rules';
 import type { demoRegisters } from '../registers.ts';
 import { type Case, writerOf } from './play.ts';
 

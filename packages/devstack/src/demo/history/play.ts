@@ -1,16 +1,14 @@
 /** One ticket of the demo's past, from its opening to its end, as people would have handled it. */
 
-import { refusal } from '@perennial/definitions/ticket/allow';
-import type { TicketInput } from '@perennial/definitions/ticket/contract';
-import { pastOf } from '@perennial/definitions/ticket/past';
-import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { hourMs, minuteMs } from '@perennial/domain/calendar/dates';
-import type { CalendarLookup } from '@perennial/domain/calendar/hours';
-import { termsOfLevel } from '@perennial/domain/contract/rules';
-import type { Actor } from '@perennial/domain/scope/rules';
-import { planClock } from '@perennial/domain/sla/plan';
-import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
-import type { Requester, TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { refusal } from '@perennial/definitions/desk/ticket/allow';
+import type { TicketInput } from '@perennial/definitions/desk/ticket/contract';
+import { pastOf } from '@perennial/definitions/desk/ticket/past';
+import { hourMs, minuteMs } from '@perennial/domain/contracts/calendar/dates';
+import type { CalendarLookup } from '@perennial/domain/contracts/calendar/hours';
+import { termsOfLevel } from '@perennial/domain/contracts/contract/rules';
+import { planClock } from '@perennial/domain/contracts/sla/plan';
+import type { CommandBodies } from '@perennial/domain/desk/ticket/commands/rules';
+import type { Requester, TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import {
   type CommandName,
   type FaultClass,
@@ -19,7 +17,9 @@ import {
   type RequestKind,
   type TicketType,
   type Urgency,
-} from '@perennial/domain/ticket/rules';
+} from '@perennial/domain/desk/ticket/rules';
+import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
+import type { Actor } from '@perennial/domain/scope/rules';
 
 /** `cases.yaml` says what the spans are counted in. */
 export type Case = {

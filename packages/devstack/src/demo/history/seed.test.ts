@@ -1,6 +1,6 @@
-import { chinaYears } from '@perennial/domain/calendar/china/index';
-import { calendarOf } from '@perennial/domain/calendar/holiday-set/resolve';
-import { isEnded } from '@perennial/domain/ticket/rules';
+import { chinaYears } from '@perennial/domain/contracts/calendar/china/index';
+import { calendarOf } from '@perennial/domain/contracts/calendar/holiday-set/resolve';
+import { isEnded } from '@perennial/domain/desk/ticket/rules';
 import { expect, test } from 'vitest';
 import { demoCalendar, demoContracts } from '../contracts.ts';
 import { demoRegisters } from '../registers.ts';

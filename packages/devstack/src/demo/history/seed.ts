@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { lastQuarter, periodRange } from '@perennial/domain/attainment/period';
-import { dayMs } from '@perennial/domain/calendar/dates';
+import { lastQuarter, periodRange } from '@perennial/domain/contracts/attainment/period';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '@perennial/features/store';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { parse } from 'yaml';

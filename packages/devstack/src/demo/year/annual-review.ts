@@ -1,13 +1,13 @@
 /** The end of `demo:year`: the annual review is signed, and Acme accepts a stricter SLA. */
 
 import { addDays } from '@perennial/domain/time/dates';
-import { acceptProposal } from '@perennial/features/annual-review/actions/decide';
-import { applyOutcome, approvalOf } from '@perennial/features/annual-review/actions/follow';
-import { submitReview } from '@perennial/features/annual-review/actions/submit';
-import type { AnnualReview, ReviewInput } from '@perennial/features/annual-review/rules';
-import { applyAnswer } from '@perennial/features/renewal/actions/follow';
-import { latestRenewal } from '@perennial/features/renewal/queries/next';
-import { approvalOf as renewalApprovalOf } from '@perennial/features/renewal/summary';
+import { acceptProposal } from '@perennial/features/customers/annual-review/actions/decide';
+import { applyOutcome, approvalOf } from '@perennial/features/customers/annual-review/actions/follow';
+import { submitReview } from '@perennial/features/customers/annual-review/actions/submit';
+import type { AnnualReview, ReviewInput } from '@perennial/features/customers/annual-review/rules';
+import { applyAnswer } from '@perennial/features/customers/renewal/actions/follow';
+import { latestRenewal } from '@perennial/features/customers/renewal/queries/next';
+import { approvalOf as renewalApprovalOf } from '@perennial/features/customers/renewal/summary';
 import { firstYearOf } from './mark.ts';
 import type { Past } from './past.ts';
 

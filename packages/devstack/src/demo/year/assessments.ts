@@ -1,20 +1,20 @@
 /** Acme's architecture and process assessments. Their figures are those of the demo's tickets and monitors on that day. */
 
 import type { Scope } from '@perennial/domain/scope/rules';
-import { decide } from '@perennial/features/assessment/actions/decide';
+import { decide } from '@perennial/features/prevention/assessment/actions/decide';
 import {
   drawOf,
   editAssessment,
   openAssessment,
   submittedFrom,
-} from '@perennial/features/assessment/actions/draft';
-import { approvalOf } from '@perennial/features/assessment/actions/follow';
+} from '@perennial/features/prevention/assessment/actions/draft';
+import { approvalOf } from '@perennial/features/prevention/assessment/actions/follow';
 import {
   type AssessmentKind,
   type Finding,
   type Topic,
   topicsOf,
-} from '@perennial/features/assessment/rules';
+} from '@perennial/features/prevention/assessment/rules';
 import type { YearSeed } from './past.ts';
 
 type Story = {

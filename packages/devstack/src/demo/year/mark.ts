@@ -1,5 +1,5 @@
-import { yearId } from '@perennial/domain/obligation/rules';
-import { loadYear } from '@perennial/features/contract-year/queries/load';
+import { yearId } from '@perennial/domain/contracts/obligation/rules';
+import { loadYear } from '@perennial/features/customers/contract-year/queries/load';
 import type { Past } from './past.ts';
 
 export const firstYearOf = ({ scope, contract }: Past) => ({

@@ -4,17 +4,17 @@
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { pendingApproval } from '@perennial/domain/approval/pending';
-import type { ApprovalRecord, Signed } from '@perennial/domain/approval/rules';
-import { dayMs } from '@perennial/domain/calendar/dates';
-import type { Contract } from '@perennial/domain/contract/rules';
-import { demoTenant } from '@perennial/domain/demo/rules';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import type { Contract } from '@perennial/domain/contracts/contract/rules';
+import { pendingApproval } from '@perennial/domain/platform/approval/pending';
+import type { ApprovalRecord, Signed } from '@perennial/domain/platform/approval/rules';
+import { demoTenant } from '@perennial/domain/platform/demo/rules';
+import type { Person } from '@perennial/domain/platform/signature/rules';
 import { type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { Person } from '@perennial/domain/signature/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
-import type { ApprovalDraft } from '@perennial/store/approval/port';
-import { startOf } from '@perennial/store/contract/effective';
+import { startOf } from '@perennial/store/contracts/contract/effective';
+import type { ApprovalDraft } from '@perennial/store/platform/approval/port';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 
 export { demoTenant };

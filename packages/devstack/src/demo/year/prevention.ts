@@ -1,20 +1,21 @@
 /** A year's version plan, monthly health checks, drills, and a customization. */
-import { policies } from '@perennial/domain/approval/policies';
-import { dayOf } from '@perennial/domain/calendar/dates';
-import { textHash } from '@perennial/domain/hash/text';
-import { canonicalText } from '@perennial/domain/signature/canonicalize';
+
+import { dayOf } from '@perennial/domain/contracts/calendar/dates';
+import { policies } from '@perennial/domain/platform/approval/policies';
+import { textHash } from '@perennial/domain/platform/hash/text';
+import { canonicalText } from '@perennial/domain/platform/signature/canonicalize';
 import { addDays, addMonths, dateAt, instantOn } from '@perennial/domain/time/dates';
-import { drillSettings } from '@perennial/features/backup-policy/model';
-import { drawOf as drawOfCustomization } from '@perennial/features/customization/actions/follow';
-import type { Drill } from '@perennial/features/drill/records';
-import { type DrillStep, resultOf } from '@perennial/features/drill/rules';
-import { reportApproval } from '@perennial/features/drill/rules/approvals';
-import { stepsOf } from '@perennial/features/drill/rules/checks';
-import { drawOf } from '@perennial/features/health-check/actions/open';
-import { healthCheckSubject, type SiteResult } from '@perennial/features/health-check/rules';
-import { defaultPlan } from '@perennial/features/health-check/rules/checklist';
-import { reportText } from '@perennial/features/health-check/rules/report';
-import { endOf, startOf } from '@perennial/store/contract/effective';
+import { drawOf as drawOfCustomization } from '@perennial/features/delivery/customization/actions/follow';
+import { drillSettings } from '@perennial/features/prevention/backup-policy/model';
+import type { Drill } from '@perennial/features/prevention/drill/records';
+import { type DrillStep, resultOf } from '@perennial/features/prevention/drill/rules';
+import { reportApproval } from '@perennial/features/prevention/drill/rules/approvals';
+import { stepsOf } from '@perennial/features/prevention/drill/rules/checks';
+import { drawOf } from '@perennial/features/prevention/health-check/actions/open';
+import { healthCheckSubject, type SiteResult } from '@perennial/features/prevention/health-check/rules';
+import { defaultPlan } from '@perennial/features/prevention/health-check/rules/checklist';
+import { reportText } from '@perennial/features/prevention/health-check/rules/report';
+import { endOf, startOf } from '@perennial/store/contracts/contract/effective';
 import type { Past, YearSeed } from './past.ts';
 
 const sites = { 'acme-shanghai': 'Acme 上海工厂', 'acme-suzhou': 'Acme 苏州仓库' };

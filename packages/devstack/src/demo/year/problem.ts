@@ -1,10 +1,11 @@
 /** A fault that recurred three times, and the problem that ended it. */
-import { takeArticleStep } from '@perennial/domain/article/steps';
-import { dayMs } from '@perennial/domain/calendar/dates';
+
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import { takeArticleStep } from '@perennial/domain/desk/article/steps';
 import { dateAt } from '@perennial/domain/time/dates';
-import { checkEffect } from '@perennial/features/problem/actions/check';
-import type { Problem } from '@perennial/features/problem/rules';
-import { incidentOf, newProblem, settled } from '@perennial/features/problem/rules/steps';
+import { checkEffect } from '@perennial/features/prevention/problem/actions/check';
+import type { Problem } from '@perennial/features/prevention/problem/rules';
+import { incidentOf, newProblem, settled } from '@perennial/features/prevention/problem/rules/steps';
 import type { Past, YearSeed } from './past.ts';
 import { pastTicket } from './tickets.ts';
 

@@ -1,12 +1,12 @@
 /** Acme's satisfaction surveys of one year, with one low score and its follow-up. */
 
-import { dayMs } from '@perennial/domain/calendar/dates';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
 import { dayAt } from '@perennial/domain/time/china';
-import { answerSurvey } from '@perennial/features/survey/actions/answer';
-import { openSurvey } from '@perennial/features/survey/actions/open';
-import { closeSurvey } from '@perennial/features/survey/actions/sweep';
-import { surveyMessages } from '@perennial/features/survey/messages';
-import { type Survey, surveyDefaults } from '@perennial/features/survey/model';
+import { answerSurvey } from '@perennial/features/quality/survey/actions/answer';
+import { openSurvey } from '@perennial/features/quality/survey/actions/open';
+import { closeSurvey } from '@perennial/features/quality/survey/actions/sweep';
+import { surveyMessages } from '@perennial/features/quality/survey/messages';
+import { type Survey, surveyDefaults } from '@perennial/features/quality/survey/model';
 import type { YearSeed } from './past.ts';
 import { actingAs } from './training.ts';
 

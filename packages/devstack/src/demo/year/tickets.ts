@@ -1,6 +1,6 @@
 /** Requests for each service that the desk's history lacks, and a recurring fault with its problem. */
-import { dayMs } from '@perennial/domain/calendar/dates';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import type { Case } from '../history/play.ts';
 import { writeCase } from '../history/seed.ts';
 import { demoRegisters } from '../registers.ts';

@@ -1,18 +1,23 @@
 /** Acme's controlled documents, courses and sessions of one year. A few readings and one course are left due. */
-import type { Audience } from '@perennial/domain/distribution/rules';
-import { registers } from '@perennial/domain/register/schema';
+
+import { registers } from '@perennial/domain/customers/register/schema';
+import type { Audience } from '@perennial/domain/delivery/distribution/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { confirmReading } from '@perennial/features/document/actions/confirm';
-import { countRevision } from '@perennial/features/document/actions/count';
-import { createDocument, editedDocument, storeDraft } from '@perennial/features/document/actions/draft';
-import { approvalDraft } from '@perennial/features/document/actions/follow';
-import type { NewDocument } from '@perennial/features/document/model';
-import { type ControlledDocument, latestOf } from '@perennial/features/document/rules';
-import { asOf, review, submit, withSubmission } from '@perennial/features/document/rules/steps';
-import { syncAssignments } from '@perennial/features/training/actions/assign';
-import { createCourse } from '@perennial/features/training/actions/course';
-import { recordResults } from '@perennial/features/training/actions/results';
-import { planSession } from '@perennial/features/training/actions/schedule';
+import { confirmReading } from '@perennial/features/quality/document/actions/confirm';
+import { countRevision } from '@perennial/features/quality/document/actions/count';
+import {
+  createDocument,
+  editedDocument,
+  storeDraft,
+} from '@perennial/features/quality/document/actions/draft';
+import { approvalDraft } from '@perennial/features/quality/document/actions/follow';
+import type { NewDocument } from '@perennial/features/quality/document/model';
+import { type ControlledDocument, latestOf } from '@perennial/features/quality/document/rules';
+import { asOf, review, submit, withSubmission } from '@perennial/features/quality/document/rules/steps';
+import { syncAssignments } from '@perennial/features/quality/training/actions/assign';
+import { createCourse } from '@perennial/features/quality/training/actions/course';
+import { recordResults } from '@perennial/features/quality/training/actions/results';
+import { planSession } from '@perennial/features/quality/training/actions/schedule';
 import type { Past, YearSeed } from './past.ts';
 import { accountPolicy, interfaceProcedure, stockManual } from './training-texts.ts';
 

@@ -1,11 +1,11 @@
 /** What `demo:year` adds to the seeds of `npm start`: four quarters of tickets, and their signed reports. */
 
-import { policies } from '@perennial/domain/approval/policies';
-import { periodOn } from '@perennial/domain/contract/periods';
-import { reviewGate } from '@perennial/domain/quarterly-report/review';
+import { periodOn } from '@perennial/domain/contracts/contract/periods';
+import { reviewGate } from '@perennial/domain/contracts/quarterly-report/review';
+import { policies } from '@perennial/domain/platform/approval/policies';
 import { addMonths } from '@perennial/domain/time/dates';
-import { monitorBody, withDefaults } from '@perennial/features/monitor/model';
-import { endOf, startOf } from '@perennial/store/contract/effective';
+import { monitorBody, withDefaults } from '@perennial/features/prevention/monitor/model';
+import { endOf, startOf } from '@perennial/store/contracts/contract/effective';
 import { demoStart, pastContract } from '../contracts.ts';
 import { seedChanges } from '../history/changes.ts';
 import { casesOf } from '../history/seed.ts';

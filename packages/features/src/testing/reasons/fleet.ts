@@ -1,7 +1,7 @@
 /** Routes of releases, freezes and changes: how each is told why, or why it need not be. */
-import type { ChangeStep } from '@perennial/domain/change/rules';
-import { aChange } from '@perennial/domain/change/testing/a-change';
-import { aRelease } from '@perennial/domain/release/testing/a-release';
+import type { ChangeStep } from '@perennial/domain/delivery/change/rules';
+import { aChange } from '@perennial/domain/delivery/change/testing/a-change';
+import { aRelease } from '@perennial/domain/delivery/release/testing/a-release';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import type { Row } from './row.ts';
 import type { ReasonsWorld } from './world.ts';

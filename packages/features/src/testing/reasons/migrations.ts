@@ -1,7 +1,7 @@
 /** Routes of migrations: how each is told why, or why it need not be. */
 import { aPlan } from '@perennial/testkit/flow/a-migration';
 import { freshName } from '@perennial/testkit/stack/fresh';
-import { postedMigrationCommands } from '../../migration/api/command.ts';
+import { postedMigrationCommands } from '../../delivery/migration/api/command.ts';
 import type { Row } from './row.ts';
 import type { ReasonsWorld } from './world.ts';
 

@@ -1,7 +1,7 @@
 /** Every route that is no GET: how it is told why, or why it need not be. A route that is missing fails a test. */
 
-import { creditCommands } from '@perennial/domain/credit/rules';
-import { postedCommands } from '@perennial/domain/ticket/rules';
+import { creditCommands } from '@perennial/domain/contracts/credit/rules';
+import { postedCommands } from '@perennial/domain/desk/ticket/rules';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { featureReasons } from '../access-cases.ts';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';

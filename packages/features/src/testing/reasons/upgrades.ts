@@ -1,11 +1,11 @@
 /** Routes of upgrades: how each is told why, or why it need not be. */
 
-import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import { siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { UpgradeRecord } from '@perennial/domain/delivery/upgrade/run/rules';
+import { siteCommands } from '@perennial/domain/delivery/upgrade/site/commands/rules';
+import type { SiteUpgrade } from '@perennial/domain/delivery/upgrade/site/rules';
 import { fleetPlan } from '@perennial/testkit/flow/fleet';
 import { freshName } from '@perennial/testkit/stack/fresh';
-import { postedUpgradeCommands } from '../../upgrade/api/command.ts';
+import { postedUpgradeCommands } from '../../delivery/upgrade/api/command.ts';
 import { begun, openUpgrade } from '../open-upgrade.ts';
 import type { Row } from './row.ts';
 import type { ReasonsWorld } from './world.ts';

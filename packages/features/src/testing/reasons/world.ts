@@ -2,13 +2,13 @@
 
 import { randomBytes } from 'node:crypto';
 import { guardedFetch } from '@perennial/channels/guarded-fetch';
-import { customerRow } from '@perennial/domain/register/schema';
+import { customerRow } from '@perennial/domain/customers/register/schema';
 import type { Role, Scope } from '@perennial/domain/scope/rules';
-import { openAuthDatabase } from '@perennial/store/identity/auth-database';
+import { openAuthDatabase } from '@perennial/store/platform/identity/auth-database';
 import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { seedFleet } from '@perennial/testkit/flow/fleet';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
-import { createIdentity } from '../../identity/api/identity.ts';
+import { createIdentity } from '../../platform/identity/api/identity.ts';
 import { noteBreach } from '../breach.ts';
 import { type MigrationDouble, migrationDouble } from '../migrations.ts';
 import { chooseSettings } from '../settings.ts';

@@ -1,8 +1,8 @@
-import { eventsPath } from '@perennial/domain/audit/bundle/layout';
-import { verifyBundle } from '@perennial/domain/audit/bundle/verify';
-import { verifierText } from '@perennial/domain/audit/note';
-import { printCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
-import { untar } from '@perennial/features/audit/bundle/untar';
+import { eventsPath } from '@perennial/domain/platform/audit/bundle/layout';
+import { verifyBundle } from '@perennial/domain/platform/audit/bundle/verify';
+import { verifierText } from '@perennial/domain/platform/audit/note';
+import { printCheckpoint } from '@perennial/domain/platform/audit/printed-checkpoint';
+import { untar } from '@perennial/features/platform/audit/bundle/untar';
 import { chinaTime } from '@perennial/service-kit/to-response';
 import { type Check, isRecent, readUntil } from '../context.ts';
 import { addKey, cancelTicket, openTicket, reason } from '../scratch.ts';

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { lastBackupAt } from '@perennial/store/backup/last-backup';
+import { lastBackupAt } from '@perennial/store/platform/backup/last-backup';
 import { expect, test } from 'vitest';
 import { anInstallation, tenant } from '../../keys/testing/installation.ts';
 import { openContext } from '../open-context.ts';

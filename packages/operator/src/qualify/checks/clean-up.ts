@@ -1,4 +1,4 @@
-import { endedStates } from '@perennial/domain/ticket/rules';
+import { endedStates } from '@perennial/domain/desk/ticket/rules';
 import { operatorScope } from '../../vendor/with-store.ts';
 import { type Check, type Context, clientOf, outcomeOf, readUntil } from '../context.ts';
 import {

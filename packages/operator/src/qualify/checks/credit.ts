@@ -1,8 +1,8 @@
 /** One service credit, from a real breach to the statement. The expected amounts are constants of the protocol. */
 
 import { randomUUID } from 'node:crypto';
-import { contractRow } from '@perennial/domain/contract/schema';
-import { customerRow, siteRow } from '@perennial/domain/register/schema';
+import { contractRow } from '@perennial/domain/contracts/contract/schema';
+import { customerRow, siteRow } from '@perennial/domain/customers/register/schema';
 import { addDays, addMonths } from '@perennial/domain/time/dates';
 import { chinaTime } from '@perennial/service-kit/to-response';
 import { operatorScope } from '../../vendor/with-store.ts';

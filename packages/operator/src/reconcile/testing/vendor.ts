@@ -1,11 +1,11 @@
-import { contractRow } from '@perennial/domain/contract/schema';
-import { identityOf } from '@perennial/domain/flow/identity/rules';
+import { contractRow } from '@perennial/domain/contracts/contract/schema';
+import type { CommandBodies } from '@perennial/domain/desk/ticket/commands/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import type { CommandName } from '@perennial/domain/desk/ticket/rules';
+import { identityOf } from '@perennial/domain/platform/flow/identity/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { CommandName } from '@perennial/domain/ticket/rules';
-import { reconcile } from '@perennial/features/recovery/reconcile';
-import { ticketCommander } from '@perennial/features/ticket/actions/commander';
+import { reconcile } from '@perennial/features/customers/recovery/reconcile';
+import { ticketCommander } from '@perennial/features/desk/ticket/actions/commander';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { type ATicket, aTicket, someTerms } from '@perennial/testkit/flow/a-ticket';

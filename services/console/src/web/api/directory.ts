@@ -1,6 +1,6 @@
 /** Names of customers, sites, modules, people, groups, contracts and products, for ids that records carry. */
 
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
+import { unknownPlace } from '@perennial/domain/desk/ticket/context/rules';
 import { localName } from '@perennial/messages/format/name';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';

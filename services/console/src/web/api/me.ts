@@ -1,7 +1,7 @@
 /** The signed-in user: name, roles and permissions. */
 
 import { ApiError, type Me } from '@perennial/client/client';
-import type { Action } from '@perennial/domain/access/matrix';
+import type { Action } from '@perennial/domain/platform/access/matrix';
 import { queryOptions, useSuspenseQuery } from '@tanstack/react-query';
 import { api } from './client.ts';
 import { setOptionalReasons } from './optional-reasons.ts';

@@ -1,6 +1,6 @@
 /** The signed-in user's sessions and password. */
 import { Alert, Badge, Box, Button, Divider, Group, Stack, Text, Title } from '@mantine/core';
-import { accountMessages } from '@perennial/messages/account';
+import { accountMessages } from '@perennial/messages/platform/account';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, reasonHeader } from '../api/client.ts';

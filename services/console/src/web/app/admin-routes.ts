@@ -3,11 +3,14 @@ import { type AnyRootRoute, createRoute, lazyRouteComponent } from '@tanstack/re
 import { textIn } from '../parts/search.ts';
 
 const contractForm = lazyRouteComponent(
-  () => import('../features/contract/edit/page.tsx'),
+  () => import('../features/contracts/contract/edit/page.tsx'),
   'ContractEditPage',
 );
 const ofRenewal = ({ renewal, from }: Record<string, unknown>) => textIn({ renewal, from });
-const releaseForm = lazyRouteComponent(() => import('../features/release/edit-page.tsx'), 'ReleaseEditPage');
+const releaseForm = lazyRouteComponent(
+  () => import('../features/delivery/release/edit-page.tsx'),
+  'ReleaseEditPage',
+);
 
 export const adminRoutes = <Root extends AnyRootRoute>(root: Root) => {
   const getParentRoute = () => root;
@@ -15,7 +18,10 @@ export const adminRoutes = <Root extends AnyRootRoute>(root: Root) => {
     createRoute({
       getParentRoute,
       path: '/service-plans',
-      component: lazyRouteComponent(() => import('../features/contract/plans/page.tsx'), 'ServicePlansPage'),
+      component: lazyRouteComponent(
+        () => import('../features/contracts/contract/plans/page.tsx'),
+        'ServicePlansPage',
+      ),
     }),
     createRoute({
       getParentRoute,
@@ -33,60 +39,75 @@ export const adminRoutes = <Root extends AnyRootRoute>(root: Root) => {
       getParentRoute,
       path: '/changes',
       validateSearch: ({ tab, state }: Record<string, unknown>) => textIn({ tab, state }),
-      component: lazyRouteComponent(() => import('../features/change/list-page.tsx'), 'ChangesPage'),
+      component: lazyRouteComponent(() => import('../features/delivery/change/list-page.tsx'), 'ChangesPage'),
     }),
     createRoute({
       getParentRoute,
       path: '/changes/new',
-      component: lazyRouteComponent(() => import('../features/change/new-page.tsx'), 'NewChangePage'),
+      component: lazyRouteComponent(
+        () => import('../features/delivery/change/new-page.tsx'),
+        'NewChangePage',
+      ),
     }),
     createRoute({
       getParentRoute,
       path: '/changes/$no',
-      component: lazyRouteComponent(() => import('../features/change/page.tsx'), 'ChangePage'),
+      component: lazyRouteComponent(() => import('../features/delivery/change/page.tsx'), 'ChangePage'),
     }),
     createRoute({
       getParentRoute,
       path: '/regulations/$id',
-      component: lazyRouteComponent(() => import('../features/regulation/page.tsx'), 'RegulationPage'),
+      component: lazyRouteComponent(
+        () => import('../features/quality/regulation/page.tsx'),
+        'RegulationPage',
+      ),
     }),
     createRoute({
       getParentRoute,
       path: '/releases',
-      component: lazyRouteComponent(() => import('../features/release/list-page.tsx'), 'ReleasesPage'),
+      component: lazyRouteComponent(
+        () => import('../features/delivery/release/list-page.tsx'),
+        'ReleasesPage',
+      ),
     }),
     createRoute({
       getParentRoute,
       path: '/requirements',
       validateSearch: ({ product }: Record<string, unknown>) => textIn({ product }),
-      component: lazyRouteComponent(() => import('../features/requirement/page.tsx'), 'RequirementsPage'),
+      component: lazyRouteComponent(
+        () => import('../features/quality/requirement/page.tsx'),
+        'RequirementsPage',
+      ),
     }),
     createRoute({ getParentRoute, path: '/releases/new', component: releaseForm }),
     createRoute({ getParentRoute, path: '/releases/$id/edit', component: releaseForm }),
     createRoute({
       getParentRoute,
       path: '/releases/$id',
-      component: lazyRouteComponent(() => import('../features/release/page.tsx'), 'ReleasePage'),
+      component: lazyRouteComponent(() => import('../features/delivery/release/page.tsx'), 'ReleasePage'),
     }),
     createRoute({
       getParentRoute,
       path: '/migrations/new',
-      component: lazyRouteComponent(() => import('../features/launch/page.tsx'), 'NewMigrationPage'),
+      component: lazyRouteComponent(() => import('../features/delivery/launch/page.tsx'), 'NewMigrationPage'),
     }),
     createRoute({
       getParentRoute,
       path: '/upgrades/new',
-      component: lazyRouteComponent(() => import('../features/launch/page.tsx'), 'NewUpgradePage'),
+      component: lazyRouteComponent(() => import('../features/delivery/launch/page.tsx'), 'NewUpgradePage'),
     }),
     createRoute({
       getParentRoute,
       path: '/upgrades/setup',
-      component: lazyRouteComponent(() => import('../features/upgrade-setup/page.tsx'), 'UpgradeSetupPage'),
+      component: lazyRouteComponent(
+        () => import('../features/customers/upgrade-setup/page.tsx'),
+        'UpgradeSetupPage',
+      ),
     }),
     createRoute({
       getParentRoute,
       path: '/sites/$id/connect',
-      component: lazyRouteComponent(() => import('../features/connect/page.tsx'), 'ConnectPage'),
+      component: lazyRouteComponent(() => import('../features/delivery/connect/page.tsx'), 'ConnectPage'),
     }),
   ] as const;
 };

@@ -1,7 +1,7 @@
 /** Shows a customer's owner the API keys and account changes through which the vendor could act in their people's names. */
 import { Group, Stack, Text, Title } from '@mantine/core';
 import type { ApiKey } from '@perennial/client/client';
-import { accountChangeMessages } from '@perennial/messages/account-change';
+import { accountChangeMessages } from '@perennial/messages/platform/account-change';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../api/client.ts';
 import { useLocale, useT } from '../i18n/hooks.ts';

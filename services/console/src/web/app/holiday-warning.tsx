@@ -2,7 +2,7 @@
 
 import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { calendarsQuery } from '../features/calendar/queries.ts';
+import { calendarsQuery } from '../features/contracts/calendar/queries.ts';
 import { useT } from '../i18n/hooks.ts';
 import { TextLink } from '../parts/links.tsx';
 

@@ -2,9 +2,9 @@
 import { Navigate } from '@tanstack/react-router';
 import { Suspense } from 'react';
 import { useMe } from '../api/me.ts';
-import { FirstRunGate } from '../features/first-run/gate.tsx';
-import { PortalPage } from '../features/portal/page.tsx';
-import { BoardPage } from '../features/ticket/board/page.tsx';
+import { PortalPage } from '../features/customers/portal/page.tsx';
+import { BoardPage } from '../features/desk/ticket/board/page.tsx';
+import { FirstRunGate } from '../features/platform/first-run/gate.tsx';
 import { Loading } from '../parts/state.tsx';
 import { menuFor } from './pages.ts';
 

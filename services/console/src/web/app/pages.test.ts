@@ -1,4 +1,4 @@
-import { accessMatrix } from '@perennial/domain/access/matrix';
+import { accessMatrix } from '@perennial/domain/platform/access/matrix';
 import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { menuFor, pagesFor } from './pages.ts';

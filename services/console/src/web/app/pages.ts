@@ -1,5 +1,5 @@
 /** The console's pages, and how the menus of staff and customers group them. */
-import type { Action } from '@perennial/domain/access/matrix';
+import type { Action } from '@perennial/domain/platform/access/matrix';
 import {
   IconActivity,
   IconBook,

@@ -1,5 +1,5 @@
 import { Text } from '@mantine/core';
-import { pagingMessages } from '@perennial/messages/paging';
+import { pagingMessages } from '@perennial/messages/desk/paging';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../api/client.ts';
 import { useMe } from '../api/me.ts';

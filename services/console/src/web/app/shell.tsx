@@ -29,8 +29,8 @@ import {
 import { Link, Outlet, useLocation, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState } from 'react';
 import { useMe } from '../api/me.ts';
-import { Phone } from '../features/inbound/phone.tsx';
-import { manualPageFor } from '../features/manual/screens.ts';
+import { Phone } from '../features/desk/inbound/phone.tsx';
+import { manualPageFor } from '../features/platform/manual/screens.ts';
 import { useLocale, useT } from '../i18n/hooks.ts';
 import { chooseLang } from '../i18n/lang.ts';
 import logo from '../icon.svg';

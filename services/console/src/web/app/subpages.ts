@@ -1,14 +1,14 @@
 /** Tabs and sections that the menu does not name, so that the command palette can find them. */
-import type { Action } from '@perennial/domain/access/matrix';
-import { automationPages } from '@perennial/features/automation/messages';
-import { trainingPages } from '@perennial/features/training/messages';
+import type { Action } from '@perennial/domain/platform/access/matrix';
+import { automationPages } from '@perennial/features/desk/automation/messages';
+import { trainingPages } from '@perennial/features/quality/training/messages';
 import type { ConsoleTranslate } from '@perennial/messages/console';
-import { deliveryMessages } from '@perennial/messages/delivery';
-import { inboundMessages } from '@perennial/messages/inbound';
-import { onboardingMessages } from '@perennial/messages/onboarding';
+import { onboardingMessages } from '@perennial/messages/customers/onboarding';
+import { deliveryMessages } from '@perennial/messages/delivery/pages';
+import { inboundMessages } from '@perennial/messages/desk/inbound';
 import type { Locale } from '@perennial/messages/translate';
 import type { Me } from '../api/me.ts';
-import { adminTabs } from '../features/admin/search.ts';
+import { adminTabs } from '../features/platform/admin/search.ts';
 import { type MenuPage, pagesFor } from './pages.ts';
 
 type Subpage = { label: string; tab?: string; path?: string; needs?: Action | undefined };

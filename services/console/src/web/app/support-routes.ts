@@ -8,24 +8,30 @@ export const supportRoutes = <Root extends AnyRoute>(root: Root) => {
     createRoute({
       getParentRoute,
       path: '/chat',
-      component: lazyRouteComponent(() => import('../features/chat/page.tsx'), 'ChatPage'),
+      component: lazyRouteComponent(() => import('../features/desk/chat/page.tsx'), 'ChatPage'),
     }),
     createRoute({
       getParentRoute,
       path: '/diagnosis',
       validateSearch: ({ id }: Record<string, unknown>) => textIn({ id }),
-      component: lazyRouteComponent(() => import('../features/diagnosis/page.tsx'), 'DiagnosisPage'),
+      component: lazyRouteComponent(
+        () => import('../features/prevention/diagnosis/page.tsx'),
+        'DiagnosisPage',
+      ),
     }),
     createRoute({
       getParentRoute,
       path: '/visits',
       validateSearch: ({ state, engineer }: Record<string, unknown>) => textIn({ state, engineer }),
-      component: lazyRouteComponent(() => import('../features/field-work/list-page.tsx'), 'VisitsPage'),
+      component: lazyRouteComponent(
+        () => import('../features/billing/field-work/list-page.tsx'),
+        'VisitsPage',
+      ),
     }),
     createRoute({
       getParentRoute,
       path: '/visits/$id',
-      component: lazyRouteComponent(() => import('../features/field-work/page.tsx'), 'VisitPage'),
+      component: lazyRouteComponent(() => import('../features/billing/field-work/page.tsx'), 'VisitPage'),
     }),
   ] as const;
 };

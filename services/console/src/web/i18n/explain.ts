@@ -1,5 +1,5 @@
-import { deliveryMessages } from '@perennial/messages/delivery';
-import { explain } from '@perennial/messages/explain';
+import { explain } from '@perennial/messages/delivery/explain';
+import { deliveryMessages } from '@perennial/messages/delivery/pages';
 import { useSiteNames } from '../api/directory.ts';
 import { useMessages } from './hooks.ts';
 

@@ -1,6 +1,6 @@
 /** Hooks that return texts in the current language. The catalogues are in `@perennial/messages`. */
 
-import { clockNames } from '@perennial/domain/sla/rules';
+import { clockNames } from '@perennial/domain/contracts/sla/rules';
 import type { ConsoleTranslate } from '@perennial/messages/console';
 import type { Catalogue, Locale, Translate as TranslateOf } from '@perennial/messages/translate';
 import { useMemo, useSyncExternalStore } from 'react';

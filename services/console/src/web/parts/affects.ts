@@ -1,6 +1,6 @@
 /** The form fields in which a release or regulation names the controlled documents and courses that it affects. */
 
-import { deliveryMessages } from '@perennial/messages/delivery';
+import { deliveryMessages } from '@perennial/messages/delivery/pages';
 import { useQuery } from '@tanstack/react-query';
 import { coursesQuery, documentsQuery } from '../api/training.ts';
 import { useMessages } from '../i18n/hooks.ts';

@@ -1,8 +1,8 @@
 /** The audience of a controlled document or course: as form fields, and as text. */
 import type { Audience } from '@perennial/client/client';
-import { allCustomers } from '@perennial/domain/distribution/rules';
-import { trainingPages } from '@perennial/features/training/messages';
-import { trainingRoles } from '@perennial/features/training/rules';
+import { allCustomers } from '@perennial/domain/delivery/distribution/rules';
+import { trainingPages } from '@perennial/features/quality/training/messages';
+import { trainingRoles } from '@perennial/features/quality/training/rules';
 import { useDirectory, useEntries, useNameOf } from '../api/directory.ts';
 import { useMessages } from '../i18n/hooks.ts';
 import type { Choice, NamedField } from './form/fields.ts';

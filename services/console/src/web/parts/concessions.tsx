@@ -1,8 +1,8 @@
 /** Changes to the past, each with a link to the approval that the customer's owner signs. */
 import { Badge, Card, Group, Stack, Text, Title } from '@mantine/core';
-import type { ConcessionFact } from '@perennial/domain/concession/rules';
-import type { ConcessionState } from '@perennial/domain/concession/schema';
-import { concessionMessages } from '@perennial/messages/concession';
+import type { ConcessionFact } from '@perennial/domain/contracts/concession/rules';
+import type { ConcessionState } from '@perennial/domain/contracts/concession/schema';
+import { concessionMessages } from '@perennial/messages/contracts/concession';
 import { useLocale } from '../i18n/hooks.ts';
 import { SubjectLink } from './subject-link.tsx';
 

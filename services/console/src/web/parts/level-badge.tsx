@@ -1,5 +1,5 @@
 import { Badge } from '@mantine/core';
-import type { Level } from '@perennial/domain/ticket/rules';
+import type { Level } from '@perennial/domain/desk/ticket/rules';
 
 const colors = { P1: 'red', P2: 'orange', P3: 'gray', P4: 'gray' } as const satisfies Record<Level, string>;
 

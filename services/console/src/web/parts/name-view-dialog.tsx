@@ -1,4 +1,4 @@
-import { automationPages } from '@perennial/features/automation/messages';
+import { automationPages } from '@perennial/features/desk/automation/messages';
 import { useMessages, useT } from '../i18n/hooks.ts';
 import { Dialog } from './dialog.tsx';
 import { FieldsForm } from './form/form.tsx';

@@ -2,7 +2,7 @@
 
 import { Tabs } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
-import type { Action } from '@perennial/domain/access/matrix';
+import type { Action } from '@perennial/domain/platform/access/matrix';
 import type { ComponentType } from 'react';
 import { useMe } from '../api/me.ts';
 import { Failed } from './state.tsx';

@@ -1,7 +1,7 @@
 /** The phases of a migration or upgrade, with elapsed and planned time. */
 
 import { Box, Text } from '@mantine/core';
-import type { PhaseProgressOf } from '@perennial/domain/flow/phase-progress';
+import type { PhaseProgressOf } from '@perennial/domain/platform/flow/phase-progress';
 import { useT } from '../i18n/hooks.ts';
 import { useDuration } from './duration.ts';
 import { Instant } from './instant.tsx';

@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 export const usePinyin = (search: string): ((text: string, typed: string) => boolean) => {
   const { data } = useQuery({
     queryKey: ['pinyin'],
-    queryFn: () => import('@perennial/domain/search/pinyin'),
+    queryFn: () => import('@perennial/domain/platform/search/pinyin'),
     enabled: /^[a-z]/i.test(search),
     staleTime: Infinity,
     structuralSharing: false,

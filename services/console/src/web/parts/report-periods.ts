@@ -1,4 +1,4 @@
-import { type PeriodTerms, periodsIn } from '@perennial/domain/contract/periods';
+import { type PeriodTerms, periodsIn } from '@perennial/domain/contracts/contract/periods';
 import { later } from '@perennial/domain/time/dates';
 
 /** The contract's quarters and years so far, newest first, and then those of the calendar where they differ. */

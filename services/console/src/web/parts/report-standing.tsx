@@ -2,8 +2,8 @@
 import { Alert, List, Stack } from '@mantine/core';
 import type { SignedReport } from '@perennial/client/client';
 import { differenceLines, standingTitle } from '@perennial/compose/correction';
-import { isAddedLater } from '@perennial/domain/correction/rules';
-import { correctionMessages } from '@perennial/messages/correction';
+import { isAddedLater } from '@perennial/domain/customers/correction/rules';
+import { correctionMessages } from '@perennial/messages/customers/correction';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../api/client.ts';
 import { useMe } from '../api/me.ts';

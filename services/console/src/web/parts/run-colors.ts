@@ -1,8 +1,8 @@
 /** Badge colours for the states of migrations, upgrades, waves and sites. */
-import type { RunState } from '@perennial/domain/migration/run/rules';
-import type { ShownWaveState } from '@perennial/domain/upgrade/run/pending/rules';
-import type { UpgradeState } from '@perennial/domain/upgrade/run/rules';
-import type { SiteState } from '@perennial/domain/upgrade/site/rules';
+import type { RunState } from '@perennial/domain/delivery/migration/run/rules';
+import type { ShownWaveState } from '@perennial/domain/delivery/upgrade/run/pending/rules';
+import type { UpgradeState } from '@perennial/domain/delivery/upgrade/run/rules';
+import type { SiteState } from '@perennial/domain/delivery/upgrade/site/rules';
 
 export const flowColors = {
   'planned': 'gray',

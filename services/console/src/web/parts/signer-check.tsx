@@ -1,7 +1,7 @@
 /** Warns that nobody can sign an approval: before it is requested, or while it is open. */
 import { Alert, Stack, Text } from '@mantine/core';
 import type { Query, Seat } from '@perennial/client/client';
-import { signerMessages } from '@perennial/messages/signers';
+import { signerMessages } from '@perennial/messages/platform/signers';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../api/client.ts';
 import { useMe } from '../api/me.ts';

@@ -1,9 +1,9 @@
 /** Who has read or learned what. Shared by the pages of documents and of courses. */
 import { Anchor, Badge, Group, Text } from '@mantine/core';
 import type { Standing } from '@perennial/client/client';
-import { effectMethods, effectResults } from '@perennial/domain/people/training/rules';
-import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
-import { isMet } from '@perennial/features/training/rules';
+import { effectMethods, effectResults } from '@perennial/domain/platform/people/training/rules';
+import { trainingMessages, trainingPages } from '@perennial/features/quality/training/messages';
+import { isMet } from '@perennial/features/quality/training/rules';
 import { dateText } from '@perennial/messages/format/time';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { queryOptions, useQuery } from '@tanstack/react-query';

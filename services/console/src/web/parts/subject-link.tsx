@@ -1,7 +1,7 @@
 /** Links to a record if its type has a page. */
 import { Anchor } from '@mantine/core';
-import type { ApprovalSubject } from '@perennial/domain/approval/rules';
 import { subjectLinks } from '@perennial/domain/generated/features';
+import type { ApprovalSubject } from '@perennial/domain/platform/approval/rules';
 import { useNameOf } from '../api/directory.ts';
 import { useT } from '../i18n/hooks.ts';
 import { PathLink } from './links.tsx';

@@ -1,8 +1,8 @@
 /** The clauses that a contract keeps as text. */
 import { Stack, Text, Title } from '@mantine/core';
 import { reminderText } from '@perennial/compose/contract-terms';
-import type { OtherClause } from '@perennial/domain/contract/rules';
-import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import type { OtherClause } from '@perennial/domain/contracts/contract/rules';
+import { contractTermsMessages } from '@perennial/messages/contracts/contract-terms';
 import { useLocale, useMessages } from '../i18n/hooks.ts';
 
 export const UntrackedClauses = ({ clauses }: { clauses: readonly OtherClause[] }) => {

@@ -2,7 +2,7 @@
 
 import { Button, Menu, Text } from '@mantine/core';
 import type { SavedView } from '@perennial/client/client';
-import { automationPages } from '@perennial/features/automation/messages';
+import { automationPages } from '@perennial/features/desk/automation/messages';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { defaultParseSearch, defaultStringifySearch, Link, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState } from 'react';

@@ -1,5 +1,5 @@
 /** As much of the API's answers as the step-up page shows. */
-import type { Summary } from '@perennial/domain/signature/rules';
+import type { Summary } from '@perennial/domain/platform/signature/rules';
 
 export type Approval = {
   no: string;

@@ -1,8 +1,8 @@
 /** Writes a scenario to the store in order of time. Tickets go through the workflow's own reducer. */
 import { writeCase } from '@perennial/devstack/demo/history/seed';
 import { demoRegisters } from '@perennial/devstack/demo/registers';
-import { aClock, aContract, allServices } from '@perennial/domain/contract/testing/files';
-import { drawsOf } from '@perennial/features/training/actions/schedule';
+import { aClock, aContract, allServices } from '@perennial/domain/contracts/contract/testing/files';
+import { drawsOf } from '@perennial/features/quality/training/actions/schedule';
 
 export const registers = demoRegisters('http://intake');
 const per = { 1: 'month', 3: 'quarter', 12: 'year' };

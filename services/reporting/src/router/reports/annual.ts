@@ -1,5 +1,5 @@
-import { annualDocument } from '@perennial/features/annual-review/report/document';
-import { annualInput, loadAnnual } from '@perennial/features/annual-review/report/load';
+import { annualDocument } from '@perennial/features/customers/annual-review/report/document';
+import { annualInput, loadAnnual } from '@perennial/features/customers/annual-review/report/load';
 import { locales } from '@perennial/messages/translate';
 import { z } from 'zod';
 import { procedureFor } from '../trpc.ts';

@@ -1,5 +1,5 @@
-import { reportInput } from '@perennial/domain/attainment/schema';
-import { loadEarlier } from '@perennial/features/report/quarterly/earlier';
+import { reportInput } from '@perennial/domain/contracts/attainment/schema';
+import { loadEarlier } from '@perennial/features/contracts/report/quarterly/earlier';
 import { procedureFor } from '../trpc.ts';
 
 /** The figures of the three periods before a report's, the latest first. */

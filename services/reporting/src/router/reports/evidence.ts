@@ -1,7 +1,7 @@
-import { reportInput } from '@perennial/domain/attainment/schema';
-import { metricIds } from '@perennial/domain/metrics/rules';
-import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
-import { loadQuarterly } from '@perennial/features/report/quarterly/load';
+import { reportInput } from '@perennial/domain/contracts/attainment/schema';
+import { metricIds } from '@perennial/domain/contracts/metrics/rules';
+import { evidenceOf } from '@perennial/domain/contracts/quarterly-report/evidence';
+import { loadQuarterly } from '@perennial/features/contracts/report/quarterly/load';
 import { z } from 'zod';
 import { procedureFor } from '../trpc.ts';
 

@@ -1,5 +1,5 @@
-import { metrics as dictionary } from '@perennial/domain/metrics/dictionary';
-import { metricIds } from '@perennial/domain/metrics/rules';
+import { metrics as dictionary } from '@perennial/domain/contracts/metrics/dictionary';
+import { metricIds } from '@perennial/domain/contracts/metrics/rules';
 import { procedureFor } from '../trpc.ts';
 
 /** What each figure means, in the order of reports. */

@@ -1,7 +1,7 @@
-import { reportInput } from '@perennial/domain/attainment/schema';
+import { reportInput } from '@perennial/domain/contracts/attainment/schema';
 import { notFound } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
-import { oversightQueue } from '@perennial/store/oversight/queue';
+import { oversightQueue } from '@perennial/store/platform/oversight/queue';
 import { procedureFor } from '../trpc.ts';
 
 /** Tickets drawn for review, with the signatures as they are now. */

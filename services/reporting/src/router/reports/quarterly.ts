@@ -1,5 +1,5 @@
-import { reportInput } from '@perennial/domain/attainment/schema';
-import { loadQuarterly } from '@perennial/features/report/quarterly/load';
+import { reportInput } from '@perennial/domain/contracts/attainment/schema';
+import { loadQuarterly } from '@perennial/features/contracts/report/quarterly/load';
 import { procedureFor } from '../trpc.ts';
 
 /** The sealed report of a period, or what it would be now: then `sealedAt` is null. */

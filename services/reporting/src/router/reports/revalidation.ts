@@ -1,8 +1,8 @@
 import { findRecord } from '@perennial/feature-kit/record/read-routes';
 import { loadLetterhead } from '@perennial/feature-kit/report/letterhead';
 import { numberedQuery } from '@perennial/feature-kit/report/report-file';
-import { printablePack } from '@perennial/features/revalidation/queries/pack';
-import { packDocument } from '@perennial/features/revalidation/report/document';
+import { printablePack } from '@perennial/features/quality/revalidation/queries/pack';
+import { packDocument } from '@perennial/features/quality/revalidation/report/document';
 import { procedureFor } from '../trpc.ts';
 
 /** A revalidation pack as the document that is printed. */

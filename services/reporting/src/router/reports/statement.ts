@@ -1,6 +1,6 @@
 import { loadLetterhead } from '@perennial/feature-kit/report/letterhead';
-import { statementDocument } from '@perennial/features/statement/report/document';
-import { loadStatement, statementInput } from '@perennial/features/statement/report/load';
+import { statementDocument } from '@perennial/features/billing/statement/report/document';
+import { loadStatement, statementInput } from '@perennial/features/billing/statement/report/load';
 import { procedureFor } from '../trpc.ts';
 
 /** A statement of account as the document that is printed. */

@@ -1,4 +1,4 @@
-import { attainment as attainmentOf } from '@perennial/domain/attainment/attainment';
+import { attainment as attainmentOf } from '@perennial/domain/contracts/attainment/attainment';
 import { attainmentInput } from '../inputs.ts';
 import { procedureFor } from '../trpc.ts';
 

@@ -1,6 +1,6 @@
-import { keptOf } from '@perennial/domain/attainment/kept';
-import { periodRange } from '@perennial/domain/attainment/period';
-import { periodOf } from '@perennial/domain/entitlement/period';
+import { keptOf } from '@perennial/domain/contracts/attainment/kept';
+import { periodRange } from '@perennial/domain/contracts/attainment/period';
+import { periodOf } from '@perennial/domain/contracts/entitlement/period';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { keptInput } from '../inputs.ts';
 import { procedureFor } from '../trpc.ts';

@@ -1,4 +1,4 @@
-import { reportInput } from '@perennial/domain/attainment/schema';
+import { reportInput } from '@perennial/domain/contracts/attainment/schema';
 import { loadSlaReport } from '../../sla/load-report.ts';
 import { procedureFor } from '../trpc.ts';
 

@@ -1,4 +1,4 @@
-import { positionAt, settleMs } from '@perennial/store/ticket/position';
+import { positionAt, settleMs } from '@perennial/store/desk/ticket/position';
 import { expect, test } from 'vitest';
 import { contextOf } from '../../testing/context.ts';
 import { scopeOf } from '../../testing/scopes.ts';

@@ -1,4 +1,4 @@
-import { settled } from '@perennial/store/ticket/position';
+import { settled } from '@perennial/store/desk/ticket/position';
 import { tracked } from '@trpc/server';
 import { ticketChanges } from '../../live/changes.ts';
 import { positionOf } from '../../live/position.ts';

@@ -1,7 +1,7 @@
-import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
+import type { RegisterName, RegisterRow } from '@perennial/domain/customers/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { rolesOf, vendorOf } from '@perennial/domain/scope/rules';
-import { productsOf } from '@perennial/features/product/queries/of-site';
+import { productsOf } from '@perennial/features/prevention/product/queries/of-site';
 import type { Store } from '@perennial/features/store';
 import { procedureFor } from '../trpc.ts';
 

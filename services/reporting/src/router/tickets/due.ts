@@ -1,4 +1,4 @@
-import { openStates, type TicketStateName } from '@perennial/domain/ticket/rules';
+import { openStates, type TicketStateName } from '@perennial/domain/desk/ticket/rules';
 import { iso } from '@perennial/domain/time/iso';
 import { byTimeToBreach } from '../../board/board.ts';
 import { loadOpen } from '../../board/load.ts';

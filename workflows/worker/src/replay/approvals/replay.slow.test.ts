@@ -1,5 +1,5 @@
 /** Recorded approvals against the workflow code of now; see the one of tickets for what to do when one fails. */
-import { approvalEventKinds } from '@perennial/domain/approval/rules';
+import { approvalEventKinds } from '@perennial/domain/platform/approval/rules';
 import { expect, test } from 'vitest';
 import { type RecordedHistory, readHistories } from '../testing/history-file.ts';
 import { setUpReplays } from '../testing/replayer.ts';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { hasOwnWorkflow, jobKinds } from '@perennial/domain/background/rules';
+import { hasOwnWorkflow, jobKinds } from '@perennial/domain/platform/background/rules';
 import { testReplays } from '../testing/flow-replays.ts';
 
 const names = [

@@ -1,8 +1,9 @@
 /** A ticket on the stage, and what a path may do to it. */
+
+import type { AnyEnvelope, CommandBodies } from '@perennial/domain/desk/ticket/commands/rules';
+import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import type { CommandName } from '@perennial/domain/desk/ticket/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { AnyEnvelope, CommandBodies } from '@perennial/domain/ticket/commands/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { CommandName } from '@perennial/domain/ticket/rules';
 import { commandTicket, reflushTicket } from '@perennial/temporal/command-ticket';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';

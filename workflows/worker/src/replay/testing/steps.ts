@@ -1,5 +1,5 @@
 /** Stretches that many paths share. */
-import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
+import type { CommandBodies } from '@perennial/domain/desk/ticket/commands/rules';
 import { aPlan, aRecord } from '@perennial/testkit/flow/command';
 import type { Played } from './played.ts';
 

@@ -1,6 +1,6 @@
 /** What a recorded history tells: the messages that came in, and the events the workflow wrote. */
-import type { JsonValue, TicketEvent } from '@perennial/domain/audit/rules';
-import type { EventKind } from '@perennial/domain/notice/rules';
+import type { JsonValue, TicketEvent } from '@perennial/domain/platform/audit/rules';
+import type { EventKind } from '@perennial/domain/platform/notice/rules';
 import type { HistoryEvent, Json, RecordedHistory } from './history-file.ts';
 
 export type Story = {

@@ -1,6 +1,5 @@
 /** A migration's activities in memory: every step passes unless a test says else, and what was asked is written down. */
 
-import type { ApprovalActivities } from '@perennial/definitions/approval/activities';
 import type {
   CopyActivities,
   LaneResult,
@@ -8,10 +7,15 @@ import type {
   MigrationReportActivities,
   MigrationStepActivities,
   StepResult,
-} from '@perennial/definitions/migration/activities';
-import { joined, sinceOf } from '@perennial/domain/flow/parts/rules';
-import { addRows, noRows } from '@perennial/domain/migration/accounts/rules';
-import type { MigrationEvent, MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
+} from '@perennial/definitions/delivery/migration/activities';
+import type { ApprovalActivities } from '@perennial/definitions/platform/approval/activities';
+import { addRows, noRows } from '@perennial/domain/delivery/migration/accounts/rules';
+import type {
+  MigrationEvent,
+  MigrationRecord,
+  RowCounts,
+} from '@perennial/domain/delivery/migration/run/rules';
+import { joined, sinceOf } from '@perennial/domain/platform/flow/parts/rules';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { anApproval, aPolicy } from '@perennial/testkit/flow/an-approval';
 import { planning } from '../office-hours.ts';

@@ -1,5 +1,10 @@
 /** A small ERP, old and new: what every kind of source holds, and the plan that moves it. */
-import type { ConnectionName, Plan, Source, TablePlan } from '@perennial/domain/migration/plan/rules';
+import type {
+  ConnectionName,
+  Plan,
+  Source,
+  TablePlan,
+} from '@perennial/domain/delivery/migration/plan/rules';
 
 export type Rows = (string | null)[][];
 export type Tables = Record<'unit' | 'item' | 'stock', Rows>;

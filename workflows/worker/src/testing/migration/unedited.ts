@@ -1,12 +1,12 @@
 /** A run of the plan that `migrate init` drafts, through the real workflow. Only the countdown is shortened. */
 import { randomUUID } from 'node:crypto';
-import type { TestDatabase } from '@perennial/activities/migration/testing/least-privileged';
-import { jobHandlers } from '@perennial/activities/migration-job/handlers';
-import { draftPlan } from '@perennial/domain/migration/draft/draft';
-import { parsePlan } from '@perennial/domain/migration/plan/read';
-import type { Plan, Source, Target } from '@perennial/domain/migration/plan/rules';
-import type { Gate } from '@perennial/domain/migration/run/rules';
-import { selectionOf } from '@perennial/domain/migration/target/selection';
+import type { TestDatabase } from '@perennial/activities/delivery/migration/testing/least-privileged';
+import { jobHandlers } from '@perennial/activities/delivery/migration-job/handlers';
+import { draftPlan } from '@perennial/domain/delivery/migration/draft/draft';
+import { parsePlan } from '@perennial/domain/delivery/migration/plan/read';
+import type { Plan, Source, Target } from '@perennial/domain/delivery/migration/plan/rules';
+import type { Gate } from '@perennial/domain/delivery/migration/run/rules';
+import { selectionOf } from '@perennial/domain/delivery/migration/target/selection';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { FlowWorld } from '../flow-world.ts';
 import { openWholeRun } from './whole-run.ts';

@@ -1,16 +1,16 @@
 /** A migration on real databases, by the people it takes. What intake does is done here by its own means. */
 import { randomUUID } from 'node:crypto';
-import { DomainError } from '@perennial/domain/errors';
-import type { JobKind, JobQuestion, Jobs } from '@perennial/domain/migration/job/rules';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
-import { proveReport } from '@perennial/domain/migration/report/prove';
+import type { JobKind, JobQuestion, Jobs } from '@perennial/domain/delivery/migration/job/rules';
+import type { Plan } from '@perennial/domain/delivery/migration/plan/rules';
+import { proveReport } from '@perennial/domain/delivery/migration/report/prove';
 import type {
   MigrationCommandBodies,
   MigrationCommandName,
-} from '@perennial/domain/migration/run/commands/rules';
-import { riskRecord } from '@perennial/domain/migration/run/risk';
-import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
-import { type Verdict, verdictOf } from '@perennial/domain/migration/verdict/rules';
+} from '@perennial/domain/delivery/migration/run/commands/rules';
+import { riskRecord } from '@perennial/domain/delivery/migration/run/risk';
+import type { MigrationRecord } from '@perennial/domain/delivery/migration/run/rules';
+import { type Verdict, verdictOf } from '@perennial/domain/delivery/migration/verdict/rules';
+import { DomainError } from '@perennial/domain/errors';
 import type { Actor, Scope } from '@perennial/domain/scope/rules';
 import { coded } from '@perennial/messages/message';
 import { commandRun } from '@perennial/temporal/command-run';

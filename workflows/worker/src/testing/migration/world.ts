@@ -1,17 +1,17 @@
 /** Workers for migrations with scripted activities, on queues of their own at the shared server. */
 import { randomUUID } from 'node:crypto';
-import { initialState } from '@perennial/definitions/migration/apply';
-import { type MigrationInput, migrationWorkflow } from '@perennial/definitions/migration/contract';
-import type { WorkflowState } from '@perennial/definitions/migration/state';
-import { inParts } from '@perennial/domain/flow/parts/rules';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
+import { initialState } from '@perennial/definitions/delivery/migration/apply';
+import { type MigrationInput, migrationWorkflow } from '@perennial/definitions/delivery/migration/contract';
+import type { WorkflowState } from '@perennial/definitions/delivery/migration/state';
+import type { Plan } from '@perennial/domain/delivery/migration/plan/rules';
 import type {
   MigrationCommandBodies,
   MigrationCommandName,
-} from '@perennial/domain/migration/run/commands/rules';
-import { openRun } from '@perennial/domain/migration/run/open';
-import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
-import { aBarePlan } from '@perennial/domain/migration/testing/a-bare-plan';
+} from '@perennial/domain/delivery/migration/run/commands/rules';
+import { openRun } from '@perennial/domain/delivery/migration/run/open';
+import { runTermsOf } from '@perennial/domain/delivery/migration/run/terms/of-plan';
+import { aBarePlan } from '@perennial/domain/delivery/migration/testing/a-bare-plan';
+import { inParts } from '@perennial/domain/platform/flow/parts/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
 import { migrationWorkflowId } from '@perennial/temporal/ids';
 import { freshName } from '@perennial/testkit/stack/fresh';

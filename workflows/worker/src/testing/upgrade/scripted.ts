@@ -1,21 +1,24 @@
 /** The activities of upgrades in memory: every site passes unless a test says else, and what was asked is written down. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ApprovalActivities } from '@perennial/definitions/approval/activities';
 import type {
   SiteActivities,
   SiteAnswer,
   SiteRef,
   SiteStepActivities,
-} from '@perennial/definitions/site-upgrade/activities';
-import type { UpgradeActivities, UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
-import { joined } from '@perennial/domain/flow/parts/rules';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import { waveTermsOf } from '@perennial/domain/upgrade/run/terms/of-plan';
-import { plannedSite } from '@perennial/domain/upgrade/site/planned';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
-import { divide, type PlannedWave } from '@perennial/domain/upgrade/waves/rules';
+} from '@perennial/definitions/delivery/site-upgrade/activities';
+import type {
+  UpgradeActivities,
+  UpgradeStepActivities,
+} from '@perennial/definitions/delivery/upgrade/activities';
+import type { ApprovalActivities } from '@perennial/definitions/platform/approval/activities';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
+import type { UpgradeRecord } from '@perennial/domain/delivery/upgrade/run/rules';
+import { waveTermsOf } from '@perennial/domain/delivery/upgrade/run/terms/of-plan';
+import { plannedSite } from '@perennial/domain/delivery/upgrade/site/planned';
+import type { SiteUpgrade } from '@perennial/domain/delivery/upgrade/site/rules';
+import { siteTermsOf } from '@perennial/domain/delivery/upgrade/site/terms/rules';
+import { divide, type PlannedWave } from '@perennial/domain/delivery/upgrade/waves/rules';
+import { joined } from '@perennial/domain/platform/flow/parts/rules';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { anApproval, aPolicy } from '@perennial/testkit/flow/an-approval';
 import { planning } from '../office-hours.ts';

@@ -1,13 +1,16 @@
 /** Upgrades with scripted activities on the shared server. */
 import { randomUUID } from 'node:crypto';
-import { siteUpgradeWorkflow } from '@perennial/definitions/site-upgrade/contract';
-import { upgradeWorkflow } from '@perennial/definitions/upgrade/contract';
+import { siteUpgradeWorkflow } from '@perennial/definitions/delivery/site-upgrade/contract';
+import { upgradeWorkflow } from '@perennial/definitions/delivery/upgrade/contract';
+import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
+import type {
+  UpgradeCommandBodies,
+  UpgradeCommandName,
+} from '@perennial/domain/delivery/upgrade/run/commands/rules';
+import { openUpgrade } from '@perennial/domain/delivery/upgrade/run/open';
+import type { SiteCommandBodies } from '@perennial/domain/delivery/upgrade/site/commands/rules';
+import { aPlan } from '@perennial/domain/delivery/upgrade/testing/a-plan';
 import type { Actor } from '@perennial/domain/scope/rules';
-import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import type { UpgradeCommandBodies, UpgradeCommandName } from '@perennial/domain/upgrade/run/commands/rules';
-import { openUpgrade } from '@perennial/domain/upgrade/run/open';
-import type { SiteCommandBodies } from '@perennial/domain/upgrade/site/commands/rules';
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { siteUpgradeWorkflowId, upgradeWorkflowId } from '@perennial/temporal/ids';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import type { Client } from '@temporalio/client';

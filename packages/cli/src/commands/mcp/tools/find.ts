@@ -1,7 +1,7 @@
 /** Tools that find tickets, articles and due work. */
 import type { InboxItem, Ticket } from '@perennial/client/client';
-import { searchKinds } from '@perennial/domain/search/rules';
-import { openStates, ticketStates } from '@perennial/domain/ticket/rules';
+import { openStates, ticketStates } from '@perennial/domain/desk/ticket/rules';
+import { searchKinds } from '@perennial/domain/platform/search/rules';
 import { z } from 'zod';
 import { customerId, defineTool, pageSize } from '../tool.ts';
 

@@ -1,7 +1,7 @@
 import type { Client, TicketDetail, TimelineEvent } from '@perennial/client/client';
-import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { attachmentsOf, isWriting } from '@perennial/domain/ticket/message/rules';
-import { wordsForCustomer } from '@perennial/domain/ticket/text-readers';
+import { attachmentsOf, isWriting } from '@perennial/domain/desk/ticket/message/rules';
+import { wordsForCustomer } from '@perennial/domain/desk/ticket/text-readers';
+import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
 import { z } from 'zod';
 import { defineTool, pageSize, recordNumber } from '../tool.ts';
 import { ticketHead } from './find.ts';

@@ -3,9 +3,9 @@
  * only the short title is public, and the description becomes an internal note.
  */
 import type { Body, Me } from '@perennial/client/client';
-import { sameAddress } from '@perennial/domain/notice/subscribers';
-import { impacts, urgencies } from '@perennial/domain/ticket/rules';
-import { mcpMessages } from '@perennial/messages/mcp';
+import { impacts, urgencies } from '@perennial/domain/desk/ticket/rules';
+import { sameAddress } from '@perennial/domain/platform/notice/subscribers';
+import { mcpMessages } from '@perennial/messages/desk/mcp';
 import { locales } from '@perennial/messages/translate';
 import { z } from 'zod';
 import type { Call } from '../call.ts';

@@ -1,6 +1,6 @@
 /** Where migrations and upgrades stand, and who must act. */
 import type { Migration, SiteUpgrade, Upgrade } from '@perennial/client/client';
-import { maxItems } from '@perennial/features/inbox/rules';
+import { maxItems } from '@perennial/features/customers/inbox/rules';
 import type { Call } from '../call.ts';
 import { defineTool, pageSize, recordNumber } from '../tool.ts';
 import { workOf } from './find.ts';

@@ -6,9 +6,9 @@ import { optionName } from '@perennial/cli-kit/options/check';
 import { labelled } from '@perennial/cli-kit/output/format';
 import type { UpgradeSetup } from '@perennial/client/client';
 import { messageOfIssue } from '@perennial/domain/input/faults';
-import { cli as cliEn, setup as setupEn } from '@perennial/features/upgrade-setup/messages/en';
-import { cli as cliZh, setup as setupZh } from '@perennial/features/upgrade-setup/messages/zh-CN';
-import { type Answer, type AnswerName, answers } from '@perennial/features/upgrade-setup/model';
+import { cli as cliEn, setup as setupEn } from '@perennial/features/customers/upgrade-setup/messages/en';
+import { cli as cliZh, setup as setupZh } from '@perennial/features/customers/upgrade-setup/messages/zh-CN';
+import { type Answer, type AnswerName, answers } from '@perennial/features/customers/upgrade-setup/model';
 import { localize } from '@perennial/messages/localize';
 import { defineMessages } from '@perennial/messages/translate';
 

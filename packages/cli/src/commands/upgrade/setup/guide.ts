@@ -2,8 +2,8 @@
 import type { Cli } from '@perennial/cli-kit/cli';
 import { lines } from '@perennial/cli-kit/output/format';
 import type { UpgradeSetup } from '@perennial/client/client';
-import { freeId } from '@perennial/domain/register/free-id';
-import { roleFor, type SetupStep } from '@perennial/features/upgrade-setup/rules';
+import { freeId } from '@perennial/domain/customers/register/free-id';
+import { roleFor, type SetupStep } from '@perennial/features/customers/upgrade-setup/rules';
 import { createCustomer } from '../../register/create-customer.ts';
 import { ask, readSetup, u } from './ask.ts';
 import { newUpgrade } from './new-upgrade.ts';

@@ -1,6 +1,6 @@
 import type { Cli } from '@perennial/cli-kit/cli';
 import { CliFailure, exitCode, usage } from '@perennial/cli-kit/failure';
-import { freeId } from '@perennial/domain/register/free-id';
+import { freeId } from '@perennial/domain/customers/register/free-id';
 import { registerOf } from '../../register/rows.ts';
 import { ask, choose, type Options, readSetup, u } from './ask.ts';
 

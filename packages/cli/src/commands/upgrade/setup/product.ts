@@ -2,11 +2,15 @@ import type { Cli } from '@perennial/cli-kit/cli';
 import { unlessNotFound, usage } from '@perennial/cli-kit/failure';
 import { textFile } from '@perennial/cli-kit/files/read';
 import { lines } from '@perennial/cli-kit/output/format';
+import { type Instruction, isInstruction } from '@perennial/domain/delivery/upgrade/manual/rules';
 import { editYaml, readYaml, yamlOf } from '@perennial/domain/input/yaml/edit';
-import { type Instruction, isInstruction } from '@perennial/domain/upgrade/manual/rules';
-import { type ProductCommands, type ProductFile, productFile } from '@perennial/features/product/model';
-import { checksOf } from '@perennial/features/product/rules/upgrade';
-import { needsOwnUndo } from '@perennial/features/upgrade-setup/rules';
+import { needsOwnUndo } from '@perennial/features/customers/upgrade-setup/rules';
+import {
+  type ProductCommands,
+  type ProductFile,
+  productFile,
+} from '@perennial/features/prevention/product/model';
+import { checksOf } from '@perennial/features/prevention/product/rules/upgrade';
 import { ask, type Options, u } from './ask.ts';
 
 /** The ID of the monitor that checks the ERP's page, also after an upgrade. */

@@ -3,9 +3,9 @@ import type { Cli } from '@perennial/cli-kit/cli';
 import { textFile } from '@perennial/cli-kit/files/read';
 import { inLanguage } from '@perennial/cli-kit/language';
 import type { UpgradeSetup } from '@perennial/client/client';
-import { releaseId } from '@perennial/domain/release/rules';
-import { isSameVersion } from '@perennial/domain/release/versions';
-import { releaseFieldsOf, releaseRequestOf } from '@perennial/features/upgrade-setup/rules/release';
+import { releaseId } from '@perennial/domain/delivery/release/rules';
+import { isSameVersion } from '@perennial/domain/delivery/release/versions';
+import { releaseFieldsOf, releaseRequestOf } from '@perennial/features/customers/upgrade-setup/rules/release';
 import { hashOfFile, uploadArtefact } from '../../release/upload.ts';
 import { ask, choose, type Options, u } from './ask.ts';
 

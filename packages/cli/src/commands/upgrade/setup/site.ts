@@ -6,9 +6,9 @@ import { textFile } from '@perennial/cli-kit/files/read';
 import { cannotWrite } from '@perennial/cli-kit/files/write';
 import { lines } from '@perennial/cli-kit/output/format';
 import type { UpgradeSetup } from '@perennial/client/client';
-import { freeId } from '@perennial/domain/register/free-id';
-import { type Site, siteRow } from '@perennial/domain/register/schema';
-import { withInstalled } from '@perennial/features/upgrade-setup/rules';
+import { freeId } from '@perennial/domain/customers/register/free-id';
+import { type Site, siteRow } from '@perennial/domain/customers/register/schema';
+import { withInstalled } from '@perennial/features/customers/upgrade-setup/rules';
 import { registerOf } from '../../register/rows.ts';
 import { ask, choose, findNamed, type Options, readSetup, requireNamed, u } from './ask.ts';
 

@@ -2,7 +2,7 @@ import type { Cli } from '@perennial/cli-kit/cli';
 import { failure } from '@perennial/cli-kit/failure';
 import { labelled, lines } from '@perennial/cli-kit/output/format';
 import type { UpgradeSetup } from '@perennial/client/client';
-import { summarizeTest } from '@perennial/features/upgrade-setup/rules';
+import { summarizeTest } from '@perennial/features/customers/upgrade-setup/rules';
 import { readSetup, u } from './ask.ts';
 
 const silentIn = (sites: UpgradeSetup['sites']): string =>

@@ -1,6 +1,6 @@
 /** Changes after the first delivery: ours until the switch, and the users' from then on. */
 import { hash } from 'node:crypto';
-import { explained } from '@perennial/domain/migration/message';
+import { explained } from '@perennial/domain/delivery/migration/message';
 import { CodedError } from '@perennial/messages/coded-error';
 import { catalogColumns } from '../../mysql/catalog.ts';
 import { ident } from '../../mysql/identifier.ts';

@@ -1,5 +1,5 @@
-import { maxExistingKeys } from '@perennial/domain/migration/draft/existing-rows';
-import type { SchemaInfo, TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import { maxExistingKeys } from '@perennial/domain/delivery/migration/draft/existing-rows';
+import type { SchemaInfo, TableInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { withComments } from '../../mapping/comments.ts';
 import { catalogColumns } from '../../mysql/catalog.ts';
 import { ident, literal } from '../../mysql/identifier.ts';

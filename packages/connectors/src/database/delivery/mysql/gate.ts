@@ -2,7 +2,7 @@
  * The gate is one row that every table's triggers read, so closing and opening it takes no DDL and no metadata lock. A writer
  * holds a shared lock on it, and an update therefore waits for exactly the transactions that have written.
  */
-import { explained } from '@perennial/domain/migration/message';
+import { explained } from '@perennial/domain/delivery/migration/message';
 import { CodedError } from '@perennial/messages/coded-error';
 import { openTransactions } from '../../cutover/freeze-mysql.ts';
 import { type CutoverPort, expiryMarginMs, type Gate } from '../cutover-port.ts';

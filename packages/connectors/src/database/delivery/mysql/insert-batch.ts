@@ -1,6 +1,6 @@
 /** Inserts rows, reads them back, and names each row that MySQL has refused or altered. */
 
-import { explained } from '@perennial/domain/migration/message';
+import { explained } from '@perennial/domain/delivery/migration/message';
 import { isPermanentError } from '../../is-permanent-error.ts';
 import { isUnavailable } from '../../is-unavailable.ts';
 import { ident } from '../../mysql/identifier.ts';

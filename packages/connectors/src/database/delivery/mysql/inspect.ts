@@ -1,6 +1,6 @@
 /** Finds what would keep a delivery from being written or undone exactly. */
 
-import type { DeliveryFacts } from '@perennial/domain/migration/check/rules';
+import type { DeliveryFacts } from '@perennial/domain/delivery/migration/check/rules';
 import { tablesIn } from '../../mysql/catalog.ts';
 import { literal } from '../../mysql/identifier.ts';
 import { kindOf } from '../../mysql/kinds.ts';

@@ -1,5 +1,5 @@
 /** The PostgreSQL column that mirrors a MySQL one. What it fails to refuse, the rehearsal finds in MySQL itself. */
-import type { ColumnInfo, ValueKind } from '@perennial/domain/migration/schema-info/rules';
+import type { ColumnInfo, ValueKind } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { columnOf } from '../../mysql/introspect.ts';
 import { type CatalogColumn, isAddressType, kindOf } from '../../mysql/kinds.ts';
 import { ident, literal } from '../../postgres/identifier.ts';

@@ -1,5 +1,5 @@
-import type { Target } from '@perennial/domain/migration/plan/rules';
-import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { Target } from '@perennial/domain/delivery/migration/plan/rules';
+import type { SchemaInfo } from '@perennial/domain/delivery/migration/schema-info/rules';
 import { unfreeze } from '../../cutover/freeze-mysql.ts';
 import { alterMysql } from '../../delta/source/when-unlocked.ts';
 import { catalogColumns } from '../../mysql/catalog.ts';

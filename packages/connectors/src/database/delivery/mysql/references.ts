@@ -1,6 +1,6 @@
 /** Finds rows that refer to delivered ones. */
 
-import { explained } from '@perennial/domain/migration/message';
+import { explained } from '@perennial/domain/delivery/migration/message';
 import { ident, literal, qualified } from '../../mysql/identifier.ts';
 import { kindOf } from '../../mysql/kinds.ts';
 import { findReferences, referenceName, type TableShape } from '../../reload/find-references.ts';

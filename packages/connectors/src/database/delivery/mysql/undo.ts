@@ -1,8 +1,8 @@
 /** Removes delivered rows in one transaction, after saving them. */
 
+import { hazardFindings } from '@perennial/domain/delivery/migration/check/delivery';
+import { explained } from '@perennial/domain/delivery/migration/message';
 import { withRemedy } from '@perennial/domain/input/advice';
-import { hazardFindings } from '@perennial/domain/migration/check/delivery';
-import { explained } from '@perennial/domain/migration/message';
 import { ident } from '../../mysql/identifier.ts';
 import { inBatches } from '../batches.ts';
 import type { DeliveryPort, Problem } from '../port.ts';

@@ -1,4 +1,4 @@
-import { explained } from '@perennial/domain/migration/message';
+import { explained } from '@perennial/domain/delivery/migration/message';
 import { SourceError } from '../../source-error.ts';
 import type { DeliveryPort, Part, Problem } from '../port.ts';
 import { nextNumber, readTables, type Table } from './describe.ts';

@@ -2,8 +2,8 @@
  * Records every post-cutover write by its key in the new system, with its replication outcome. Stored in the
  * new system's database.
  */
-import type { LaterWriteState } from '@perennial/domain/migration/back/rules';
-import type { Rejection } from '@perennial/domain/migration/row/rules';
+import type { LaterWriteState } from '@perennial/domain/delivery/migration/back/rules';
+import type { Rejection } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import { names } from '../../postgres/names.ts';
 import { textRows } from '../../postgres/session.ts';

@@ -1,4 +1,4 @@
-import type { TextSettings } from '@perennial/domain/migration/plan/rules';
+import type { TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
 import { ourMark } from '../../cutover/freeze-mysql.ts';
 import type { WrittenColumns } from '../../cutover/user-triggers.ts';
 import { catalogColumns } from '../../mysql/catalog.ts';

@@ -1,5 +1,5 @@
-import type { NewRow } from '@perennial/domain/migration/back/rules';
-import type { TargetRow } from '@perennial/domain/migration/row/rules';
+import type { NewRow } from '@perennial/domain/delivery/migration/back/rules';
+import type { TargetRow } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import { rowsWith } from '../target-rows.ts';
 import { json, type ReverseTable } from './reverse-table.ts';

@@ -1,6 +1,6 @@
 /** Finds the old-system row that corresponds to a new-system row. */
-import type { NewRow } from '@perennial/domain/migration/back/rules';
-import type { SourceRow } from '@perennial/domain/migration/row/rules';
+import type { NewRow } from '@perennial/domain/delivery/migration/back/rules';
+import type { SourceRow } from '@perennial/domain/delivery/migration/row/rules';
 import type pg from 'pg';
 import type { SourcePort } from '../../ports.ts';
 import { type Entry, entriesOf } from '../quarantine.ts';

@@ -1,5 +1,5 @@
-import { type ReverseSpec, reverseMapperOf } from '@perennial/domain/migration/back/mapper';
-import { parentColumns } from '@perennial/domain/migration/plan/parent-columns';
+import { type ReverseSpec, reverseMapperOf } from '@perennial/domain/delivery/migration/back/mapper';
+import { parentColumns } from '@perennial/domain/delivery/migration/plan/parent-columns';
 import { type Shape, shapeIn } from '../target-rows.ts';
 import type { ReverseTable } from './reverse-table.ts';
 

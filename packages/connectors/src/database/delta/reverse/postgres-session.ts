@@ -1,4 +1,4 @@
-import type { Encoding, TextSettings } from '@perennial/domain/migration/plan/rules';
+import type { Encoding, TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
 import { passFreeze } from '../../cutover/freeze.ts';
 import { alteringTriggers, switchTrigger, type WrittenColumns } from '../../cutover/user-triggers.ts';
 import { encodeColumn } from '../../encoding/codec.ts';

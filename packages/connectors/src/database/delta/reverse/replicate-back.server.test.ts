@@ -1,4 +1,4 @@
-import type { TablePlan } from '@perennial/domain/migration/plan/rules';
+import type { TablePlan } from '@perennial/domain/delivery/migration/plan/rules';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mariadbMissing, mariadbTitle } from '../../../testing/mariadb.ts';
 import { createLedger } from '../../ledger/tables.ts';

@@ -1,7 +1,7 @@
 /** Replicates rows from the new system to the old one in a single transaction. */
 
-import type { NewRow, ReverseOutcome } from '@perennial/domain/migration/back/rules';
-import type { Rejection } from '@perennial/domain/migration/row/rules';
+import type { NewRow, ReverseOutcome } from '@perennial/domain/delivery/migration/back/rules';
+import type { Rejection } from '@perennial/domain/delivery/migration/row/rules';
 import { msg } from '@perennial/messages/message';
 import { inTable } from '../../load/refusal.ts';
 import { settleEntries } from '../quarantine.ts';

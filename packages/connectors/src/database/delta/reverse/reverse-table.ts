@@ -1,4 +1,4 @@
-import type { ReverseMapper } from '@perennial/domain/migration/back/mapper';
+import type { ReverseMapper } from '@perennial/domain/delivery/migration/back/mapper';
 import type { ReadSpec } from '../../ports.ts';
 import type { Shape } from '../target-rows.ts';
 

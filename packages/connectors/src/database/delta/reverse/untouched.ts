@@ -2,8 +2,8 @@
  * Compares the rows unchanged since switchover by reading both sides in full and mapping the old rows
  * forward. Hashes are summed in buckets by key, so that a mismatch narrows down to a few rows.
  */
-import type { RowOutcome, SourceRow, TargetRow } from '@perennial/domain/migration/row/rules';
-import { hexOf } from '@perennial/domain/migration/value/binary';
+import type { RowOutcome, SourceRow, TargetRow } from '@perennial/domain/delivery/migration/row/rules';
+import { hexOf } from '@perennial/domain/delivery/migration/value/binary';
 import { BucketSums, hashRow, loadHash } from '../../checksum/bucket-sums.ts';
 import type { SourcePort } from '../../ports.ts';
 import { encodeLine } from '../../postgres/copy-text/encode.ts';

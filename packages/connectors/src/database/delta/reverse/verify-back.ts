@@ -1,6 +1,6 @@
 /** Verification before switching back: compares post-cutover writes and all other rows on both sides. */
-import type { VerifyLevel } from '@perennial/domain/migration/plan/rules';
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import type { VerifyLevel } from '@perennial/domain/delivery/migration/plan/rules';
+import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import { asEvidence, type Message, msg, toField } from '@perennial/messages/message';
 import { listLaterWrites } from './later-writes.ts';
 import { newRowsOf } from './new-rows.ts';

@@ -1,6 +1,6 @@
 /** Converts replication log messages to row changes. */
 
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import { msg } from '@perennial/messages/message';
 import { nameOf } from '../../postgres/identifier.ts';
 import type { StrictDecoder } from '../../text-decoder.ts';

@@ -1,7 +1,7 @@
 /** SQL for logging MySQL keys in triggers and looking rows up by them, in the source reader's text format. */
 
-import { explained } from '@perennial/domain/migration/message';
-import type { TextSettings } from '@perennial/domain/migration/plan/rules';
+import { explained } from '@perennial/domain/delivery/migration/message';
+import type { TextSettings } from '@perennial/domain/delivery/migration/plan/rules';
 import { msg } from '@perennial/messages/message';
 import { catalogColumns } from '../../mysql/catalog.ts';
 import { ident, literal } from '../../mysql/identifier.ts';

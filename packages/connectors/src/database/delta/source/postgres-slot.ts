@@ -1,6 +1,6 @@
 /** Changes of a PostgreSQL database by its replication log, read with plain SQL: no replication connection is needed. */
-import { explained } from '@perennial/domain/migration/message';
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
+import { explained } from '@perennial/domain/delivery/migration/message';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
 import type pg from 'pg';
 import { ident } from '../../postgres/identifier.ts';
 import { openSession, textRows } from '../../postgres/session.ts';

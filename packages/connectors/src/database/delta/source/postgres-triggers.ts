@@ -1,5 +1,5 @@
-import { explained } from '@perennial/domain/migration/message';
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
+import { explained } from '@perennial/domain/delivery/migration/message';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
 import { msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { acrossSessions, minTablesInParallel } from '../../postgres/across-sessions.ts';

@@ -1,4 +1,4 @@
-import { explained } from '@perennial/domain/migration/message';
+import { explained } from '@perennial/domain/delivery/migration/message';
 import { msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { ident, qualified } from '../../postgres/identifier.ts';

@@ -3,7 +3,7 @@
  * queue behind it. It therefore waits only briefly, lets them through, and tries again.
  */
 import { setTimeout as wait } from 'node:timers/promises';
-import { explained } from '@perennial/domain/migration/message';
+import { explained } from '@perennial/domain/delivery/migration/message';
 import type pg from 'pg';
 import { type MysqlSession, textRows } from '../../mysql/session.ts';
 import { alterTables, type TableDdl, tryDdl } from '../../postgres/alter-tables.ts';

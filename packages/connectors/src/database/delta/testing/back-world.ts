@@ -1,7 +1,7 @@
 /** An old and a new system after switchover, with reverse replication between them. */
 
-import type { ReverseSpec } from '@perennial/domain/migration/back/mapper';
-import type { ColumnPlan, VerifyLevel } from '@perennial/domain/migration/plan/rules';
+import type { ReverseSpec } from '@perennial/domain/delivery/migration/back/mapper';
+import type { ColumnPlan, VerifyLevel } from '@perennial/domain/delivery/migration/plan/rules';
 import type pg from 'pg';
 import type { SourcePort } from '../../ports.ts';
 import { introspect } from '../../postgres/introspect.ts';

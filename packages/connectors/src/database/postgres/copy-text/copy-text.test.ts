@@ -1,4 +1,4 @@
-import type { SourceRow, TargetRow } from '@perennial/domain/migration/row/rules';
+import type { SourceRow, TargetRow } from '@perennial/domain/delivery/migration/row/rules';
 import * as fc from 'fast-check';
 import iconv from 'iconv-lite';
 import { expect, test } from 'vitest';

@@ -3,8 +3,8 @@
  * trail byte may be a backslash and is then doubled.
  */
 import { isUtf8 } from 'node:buffer';
-import type { Encoding } from '@perennial/domain/migration/plan/rules';
-import type { Field } from '@perennial/domain/migration/row/rules';
+import type { Encoding } from '@perennial/domain/delivery/migration/plan/rules';
+import type { Field } from '@perennial/domain/delivery/migration/row/rules';
 import type { RowBatch } from '../../ports.ts';
 import { decoderOf, type StrictDecoder } from '../../text-decoder.ts';
 import type { Lines } from './row-reader.ts';

@@ -1,5 +1,5 @@
 /** A row as one line of PostgreSQL's COPY text format. Source: PostgreSQL documentation, COPY, "Text Format". */
-import type { TargetRow } from '@perennial/domain/migration/row/rules';
+import type { TargetRow } from '@perennial/domain/delivery/migration/row/rules';
 
 const special = /[\\\t\n\r\b\f\v]/;
 const specials = /[\\\t\n\r\b\f\v]/g;

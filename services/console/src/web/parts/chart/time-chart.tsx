@@ -1,7 +1,7 @@
 /** A time-series chart with lines, a range band and a limit. The pointer and the arrow keys read out its values. */
 import { Group, Text } from '@mantine/core';
 import { useElementSize } from '@mantine/hooks';
-import { dayMs } from '@perennial/domain/calendar/dates';
+import { dayMs } from '@perennial/domain/contracts/calendar/dates';
 import { type DateStyle, readableDate } from '@perennial/messages/format/time';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';

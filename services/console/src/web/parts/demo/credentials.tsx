@@ -1,5 +1,5 @@
 import { Button, Stack, Text } from '@mantine/core';
-import { demoMessages } from '@perennial/messages/demo';
+import { demoMessages } from '@perennial/messages/platform/demo';
 import { useMutation } from '@tanstack/react-query';
 import { useMessages } from '../../i18n/hooks.ts';
 import { callDemo, useTour } from './queries.ts';

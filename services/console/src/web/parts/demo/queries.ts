@@ -1,5 +1,5 @@
 /** The demo's routes are no part of the API, so the typed client lacks them. */
-import { demoTenant, type Tour, tourStops } from '@perennial/domain/demo/rules';
+import { demoTenant, type Tour, tourStops } from '@perennial/domain/platform/demo/rules';
 import { useQuery } from '@tanstack/react-query';
 import { useMe } from '../../api/me.ts';
 import { languageHeader } from '../../i18n/lang.ts';

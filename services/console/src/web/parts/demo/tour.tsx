@@ -1,8 +1,8 @@
 /** Five steps through the demo, above every page until the visitor hides them. */
 import { Anchor, Button, CloseButton, Group, Loader, Paper, Text } from '@mantine/core';
 import { useLocalStorage, useSessionStorage } from '@mantine/hooks';
-import { type TourStop, tourRoles, tourStops } from '@perennial/domain/demo/rules';
-import { demoMessages } from '@perennial/messages/demo';
+import { type TourStop, tourRoles, tourStops } from '@perennial/domain/platform/demo/rules';
+import { demoMessages } from '@perennial/messages/platform/demo';
 import { useMutation } from '@tanstack/react-query';
 import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';

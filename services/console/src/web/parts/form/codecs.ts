@@ -1,4 +1,4 @@
-import { formatDuration } from '@perennial/domain/contract/duration/format';
+import { formatDuration } from '@perennial/domain/contracts/contract/duration/format';
 import type { Codec } from './fields.ts';
 
 export const scaled = (factor: number): Codec => ({

@@ -1,7 +1,7 @@
 /** Edits a file as a form, or as YAML. Both views work on the same text. */
 import { Alert, Anchor, Group, SegmentedControl, Stack, Textarea } from '@mantine/core';
 import type { FieldError } from '@perennial/client/client';
-import { documentEditorMessages } from '@perennial/messages/document-editor';
+import { documentEditorMessages } from '@perennial/messages/platform/document-editor';
 import { type ReactNode, type Ref, useImperativeHandle, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useMessages, useT } from '../../i18n/hooks.ts';

@@ -2,7 +2,7 @@
 
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { ApiError, type FieldError } from '@perennial/client/client';
-import { absentEtag } from '@perennial/domain/version/rules';
+import { absentEtag } from '@perennial/domain/platform/version/rules';
 import { useIsMutating, useMutation } from '@tanstack/react-query';
 import { type FormEvent, type ReactNode, useEffect, useRef } from 'react';
 import { problemOf } from '../../api/client.ts';

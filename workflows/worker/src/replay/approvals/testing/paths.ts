@@ -1,5 +1,5 @@
 /** Ways through the approval workflow that a change of its code must not break; short periods stand for days. */
-import type { ApprovalEventKind } from '@perennial/domain/approval/rules';
+import type { ApprovalEventKind } from '@perennial/domain/platform/approval/rules';
 import type { Signing } from '@perennial/testkit/flow/sign';
 import { type Asked, type OpenApproval, openApproval } from '../../../testing/approval.ts';
 import { waitFor } from '../../../testing/wait-for.ts';

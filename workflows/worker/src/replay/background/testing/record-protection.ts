@@ -1,10 +1,10 @@
 /** Records the drill and security review workflows that have no history yet. Run it with `node`. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { outcomeSignal } from '@perennial/definitions/approval/contract';
-import { jobDone } from '@perennial/domain/background/rules';
-import { defaultDisplay } from '@perennial/domain/flow/display/rules';
-import { stepsOf } from '@perennial/features/drill/rules/checks';
+import { outcomeSignal } from '@perennial/definitions/platform/approval/contract';
+import { jobDone } from '@perennial/domain/platform/background/rules';
+import { defaultDisplay } from '@perennial/domain/platform/flow/display/rules';
+import { stepsOf } from '@perennial/features/prevention/drill/rules/checks';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { jobWorkflowId } from '@perennial/temporal/ids';
 import { startJob } from '@perennial/temporal/start-job';

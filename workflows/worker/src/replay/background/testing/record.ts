@@ -1,14 +1,14 @@
 /** Records the background workflows with scripted activities: `node workflows/worker/src/replay/background/testing/record.ts [NAME...]`. */
 import { join } from 'node:path';
-import { outcomeSignal } from '@perennial/definitions/approval/contract';
+import { outcomeSignal } from '@perennial/definitions/platform/approval/contract';
 import {
   hasOwnWorkflow,
   type JobKind,
   type JobProgress,
   jobDone,
   jobKinds,
-} from '@perennial/domain/background/rules';
-import { periodicGroups, periodicWorkflow } from '@perennial/domain/periodic/rules';
+} from '@perennial/domain/platform/background/rules';
+import { periodicGroups, periodicWorkflow } from '@perennial/domain/platform/periodic/rules';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { jobWorkflowId } from '@perennial/temporal/ids';
 import { startJob } from '@perennial/temporal/start-job';

@@ -1,5 +1,5 @@
 /** Ways through a migration, recorded once and replayed ever after. */
-import type { MigrationEventKind } from '@perennial/domain/migration/run/rules';
+import type { MigrationEventKind } from '@perennial/domain/delivery/migration/run/rules';
 import { drive } from '../../../testing/migration/drive.ts';
 import { aPlan, type MigrationWorld, type OpenMigration } from '../../../testing/migration/world.ts';
 

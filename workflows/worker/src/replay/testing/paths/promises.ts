@@ -1,7 +1,8 @@
 /** What a contract may promise besides: clocks attached by hand or by group, steps, other terms halfway. */
-import { groupRow, personRow } from '@perennial/domain/register/schema';
+
+import type { ClockPolicy } from '@perennial/domain/contracts/sla/policy/rules';
+import { groupRow, personRow } from '@perennial/domain/customers/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
 import { aPolicy, someTerms } from '@perennial/testkit/flow/a-ticket';
 import { aPlan, aRecord, customer } from '@perennial/testkit/flow/command';
 import type { Path } from '../path.ts';

@@ -1,6 +1,6 @@
 /** Approval, checks by machine and by hand, and the ways back. */
 
-import { customerRow, groupRow, moduleRow, siteRow } from '@perennial/domain/register/schema';
+import { customerRow, groupRow, moduleRow, siteRow } from '@perennial/domain/customers/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { type ATicket, aPolicy, someTerms } from '@perennial/testkit/flow/a-ticket';
 import { lead } from '@perennial/testkit/flow/command';

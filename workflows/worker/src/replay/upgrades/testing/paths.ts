@@ -1,8 +1,8 @@
 /** Ways through an upgrade, recorded once and replayed ever after. */
-import type { UpgradeEventKind } from '@perennial/domain/upgrade/run/rules';
-import { aManualPlan } from '@perennial/domain/upgrade/testing/a-manual-plan';
-import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
-import { aReport } from '@perennial/domain/upgrade/testing/a-report';
+import type { UpgradeEventKind } from '@perennial/domain/delivery/upgrade/run/rules';
+import { aManualPlan } from '@perennial/domain/delivery/upgrade/testing/a-manual-plan';
+import { aPlan } from '@perennial/domain/delivery/upgrade/testing/a-plan';
+import { aReport } from '@perennial/domain/delivery/upgrade/testing/a-report';
 import type { UpgradeWorld } from '../../../testing/upgrade/world.ts';
 
 type Opened = Awaited<ReturnType<UpgradeWorld['open']>>;

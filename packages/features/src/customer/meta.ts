@@ -1,7 +1,0 @@
-import { authors } from '@perennial/domain/access/rules';
-import { defineFeature } from '@perennial/feature-kit/define';
-
-export const meta = defineFeature({
-  uses: ['inbox', 'lookup', 'monitor', 'renewal', 'survey'],
-  permissions: { 'customer.read': authors },
-});

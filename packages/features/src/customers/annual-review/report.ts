@@ -1,0 +1,43 @@
+import type { Scope } from '@perennial/domain/scope/rules';
+import {
+  type FileDeps,
+  type ReportFormat,
+  reportFormats,
+  sendReport,
+} from '@perennial/feature-kit/report/report-file';
+import { locales } from '@perennial/messages/translate';
+import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
+import { readQuery } from '@perennial/service-kit/body';
+import type { Handler } from 'hono';
+import { z } from 'zod';
+import { defineReport } from '../../report.ts';
+import { annualDocument } from './report/document.ts';
+import { type AnnualStore, annualInput, loadAnnual } from './report/load.ts';
+
+const query = annualInput.extend({ lang: z.enum(locales).default('zh-CN') });
+
+/** GET /exports/annual-review.pdf?no=AR-1001[&lang=en], and `.html` and `.json`. */
+const annualReviewExport =
+  (format: ReportFormat, deps: FileDeps & { store: AnnualStore }): Handler<{ Variables: { scope: Scope } }> =>
+  async (c) => {
+    const { no, lang } = readQuery(c, query);
+    const loaded = await loadAnnual(deps.store, c.var.scope, no);
+    const { services, contract } = loaded.report;
+    const noted = {
+      what: 'annual-review',
+      of: no,
+      rows: services.length,
+      customer: contract.customer,
+    } as const;
+    const standing =
+      loaded.review && format !== 'json'
+        ? await deps.store.reportStanding(c.var.scope, contract.id, no)
+        : undefined;
+    return sendReport(
+      c,
+      { ...loaded, format, lang, noted, document: () => withNotice(annualDocument(loaded, lang), standing) },
+      deps,
+    );
+  };
+
+export const reports = defineReport('annual-review', reportFormats, annualReviewExport, 'fee.export');

@@ -1,0 +1,91 @@
+/** Ends offers, and the approvals that would otherwise keep reminding the owner of them. */
+
+import { DomainError } from '@perennial/domain/errors';
+import { type Job, type JobProgress, jobDone } from '@perennial/domain/platform/background/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import type { Session } from '@perennial/store/core/transaction';
+import type { JobDeps } from '../../../background.ts';
+import { signalWithdrawal } from '../../../platform/approval/actions/withdraw.ts';
+import type { Store } from '../../../store.ts';
+import { renewalMessages } from '../messages.ts';
+import type { Renewal } from '../records.ts';
+import { showInReview } from './show-in-review.ts';
+
+export const queueWithdrawal = async (
+  store: Store,
+  session: Session,
+  { tenant, approval }: Pick<Renewal, 'tenant' | 'approval'>,
+): Promise<void> => {
+  if (approval) await store.jobs.queue(session, 'offer-withdrawal', { tenant, id: approval });
+};
+
+export const endRenewal = (
+  store: Store,
+  scope: Scope,
+  no: string,
+  state: 'withdrawn' | 'entered',
+): Promise<unknown> =>
+  store.renewals.update(
+    scope,
+    no,
+    (old) => (old.state === 'pending' ? { record: { ...old, state }, action: state } : undefined),
+    async (session, record) => {
+      await queueWithdrawal(store, session, record);
+      await showInReview(store, session, scope, record);
+    },
+  );
+
+/** The owner may have confirmed an offer that its job has not applied yet. */
+const requireUnanswered = async (store: Store, scope: Scope, no: string | undefined): Promise<void> => {
+  if (no && (await store.approvals.get(scope, no))?.state === 'approved')
+    throw new DomainError('record.illegalTransition', msg('renewal.justConfirmed'));
+};
+
+export const withdrawOpenOffer = async (
+  store: Store,
+  scope: Scope,
+  contract: string,
+  keeps?: (offer: Renewal) => boolean,
+): Promise<void> => {
+  const { items: offers } = await store.renewals.list(scope, { contract, state: 'pending' });
+  for (const { no, approval } of offers.filter((one) => !one.onPaper && !keeps?.(one))) {
+    await requireUnanswered(store, scope, approval);
+    await endRenewal(store, scope, no, 'withdrawn');
+  }
+};
+
+/** Withdraws a contract's open offer, and the proposals of its annual reviews. The reviews themselves stay. */
+export const withdrawOffers: typeof withdrawOpenOffer = async (store, scope, contract, keeps) => {
+  await withdrawOpenOffer(store, scope, contract, keeps);
+  for (const { no, state, choice } of (await store.annualReviews.list(scope, { contract })).items) {
+    if (state === 'accepting') await requireUnanswered(store, scope, choice?.approval);
+    await store.annualReviews.update(
+      scope,
+      no,
+      (old) => {
+        if (old.hasNoOffer || old.state === 'accepted' || old.state === 'returned') return undefined;
+        const next = old.state === 'accepting' ? 'signed' : old.state;
+        return { record: { ...old, state: next, hasNoOffer: true }, action: 'offer-withdrawn' };
+      },
+      (session, record) => queueWithdrawal(store, session, { ...record, approval: record.choice?.approval }),
+    );
+  }
+};
+
+/** The job's id is the approval's number. */
+export const withdrawApproval = async (
+  { store, client, now }: Pick<JobDeps, 'store' | 'client' | 'now'>,
+  job: Job,
+): Promise<JobProgress> => {
+  const scope = vendorOf({ tenant: job.tenant, requestId: job.id });
+  const approval = await store.approvals.get(scope, job.id);
+  if (approval?.state === 'pending') {
+    const { customer = '' } = approval;
+    const { locale = 'zh-CN' } = (await store.registers.get(scope, 'customers', customer)) ?? {};
+    const reason = approval.record.type === 'quarterly-report' ? 'reportWithdrawal' : 'withdrawal';
+    await signalWithdrawal({ client, now }, approval, renewalMessages(locale)(reason));
+  }
+  await store.jobs.finish('offer-withdrawal', job);
+  return jobDone;
+};

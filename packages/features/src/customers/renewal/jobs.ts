@@ -1,0 +1,9 @@
+import { defineJobs } from '../../background.ts';
+import { coverTicket } from './actions/cover.ts';
+import { followRenewal } from './actions/follow.ts';
+import { withdrawApproval } from './actions/withdraw.ts';
+import { meta } from './meta.ts';
+
+export const jobs = defineJobs(meta, {
+  steps: { 'renewal': followRenewal, 'offer-withdrawal': withdrawApproval, 'ticket-cover': coverTicket },
+});

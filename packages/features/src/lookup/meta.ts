@@ -1,4 +1,0 @@
-import { everybody } from '@perennial/domain/access/rules';
-import { defineFeature } from '@perennial/feature-kit/define';
-
-export const meta = defineFeature({ permissions: { 'lookup.read': [...everybody, 'bookkeeper'] } });

@@ -1,4 +1,0 @@
-import { authors } from '@perennial/domain/access/rules';
-import { defineFeature } from '@perennial/feature-kit/define';
-
-export const meta = defineFeature({ permissions: { 'outside-work.write': authors } });

@@ -1,0 +1,4 @@
+import { everybody } from '@perennial/domain/platform/access/rules';
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({ permissions: { 'lookup.read': [...everybody, 'bookkeeper'] } });

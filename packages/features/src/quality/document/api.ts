@@ -1,0 +1,5 @@
+import type { Routes } from '../../api-deps.ts';
+import { readRoutes } from './api/read.ts';
+import { writeRoutes } from './api/write.ts';
+
+export const routes: Routes[] = [readRoutes, writeRoutes];

@@ -1,5 +1,0 @@
-import { defineJobs } from '../background.ts';
-import { followRevalidation } from './actions/follow.ts';
-import { meta } from './meta.ts';
-
-export const jobs = defineJobs(meta, { steps: { revalidation: followRevalidation } });

@@ -1,4 +1,0 @@
-import type { Call } from '@perennial/domain/call/rules';
-
-/** `{tenant}/{id}` */
-export type CallRow = { _id: string; tenant: string; call: Call; expiresAt: Date };

@@ -1,0 +1,15 @@
+export { freeId } from '@perennial/domain/customers/register/free-id';
+export { AddCustomer } from './add-customer.tsx';
+export { type Description, useRegisterContext } from './description.ts';
+export { FileImport } from './file-import.tsx';
+export { IncludedServices } from './included-services.tsx';
+export { Customers, Groups, Interfaces, Modules, RegisterList, Rotas, Sites, Synonyms } from './list.tsx';
+export { addPlanContract, plansQuery, usePlanChoices, usePlanFields } from './plan-contract.ts';
+export { typeOf } from './queries.ts';
+export { AddRow, EditRow, idField } from './row-dialog.tsx';
+export { createRow, fetchRow, patchOf, patchRow, rowsQuery, updateRow } from './rows.ts';
+export { sites } from './sites.ts';
+export { RegisterImport } from './tab.tsx';
+export { personEditor } from './team.ts';
+export { Transfer } from './transfer.tsx';
+export { WorkbookImport } from './workbook.tsx';

@@ -1,9 +1,0 @@
-import type { QueryBatch, RunQueries } from '@perennial/domain/probe/batch';
-import type { ProbeResult } from '@perennial/domain/probe/rules';
-
-export type QueryActivities = {
-  /** Starts the queries, and returns null if they take longer than `waitMs`. */
-  startQueries: (batch: QueryBatch, waitMs: number) => Promise<ProbeResult[] | null>;
-  /** Awaits the queries if this process has started them, and runs them otherwise. */
-  runQueries: RunQueries;
-};
