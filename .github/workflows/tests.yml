@@ -1,4 +1,4 @@
-# Every job calls .ci/run, which installs what it needs. docs/develop/contributing.md describes the suites.
+# Every job calls .ci/run, which installs what it needs. docs/develop/testing.md describes the suites.
 # Ubuntu forbids user namespaces, which the tests of full disks and scratch copies need.
 name: Tests
 

@@ -8,7 +8,9 @@ import type { Catalogue } from './translate.ts';
 /** Every message of a language, by `file code`. */
 const messagesIn = async (locale: string): Promise<Map<string, string>> => {
   const cwd = join(import.meta.dirname, '../..');
-  const files = globSync([`messages/src/${locale}/**/*.ts`, `features/src/*/messages/${locale}.ts`], { cwd });
+  const files = globSync([`messages/src/${locale}/**/*.ts`, `features/src/*/*/messages/${locale}.ts`], {
+    cwd,
+  });
   const messages = new Map<string, string>();
   for (const file of files.filter((name) => !name.endsWith('index.ts')))
     for (const [name, catalogue] of Object.entries<Catalogue>(await import(join(cwd, file))))

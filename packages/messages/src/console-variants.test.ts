@@ -38,7 +38,10 @@ test.each(locales)('no finding of an earlier release does (%s)', (locale) => {
 test.each(locales)('no text of a page does (%s)', async (locale) => {
   const cwd = join(import.meta.dirname, '../..');
   const files = globSync(
-    [`messages/src/${locale}/{console,pages,labels,records}/*.ts`, `features/src/*/messages/**/${locale}.ts`],
+    [
+      `messages/src/${locale}/{console,pages,labels,records}/*.ts`,
+      `features/src/*/*/messages/**/${locale}.ts`,
+    ],
     { cwd },
   );
   const texts: string[] = [];

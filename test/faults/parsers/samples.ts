@@ -12,7 +12,7 @@ const ownFiles = (pattern: string): Buffer[] =>
 const texts = (...all: string[]): Buffer[] => all.map((text) => Buffer.from(text));
 
 const workbooks = (): Uint8Array[] => [
-  ...ownFiles('register/workbook/testing/*.xlsx'),
+  ...ownFiles('customers/register/workbook/testing/*.xlsx'),
   xlsxOf({
     strings: ['客户名称', '开始日期', '年费', '瑞康', '合计']
       .map((text) => `<si><t>${text}</t></si>`)
@@ -70,7 +70,7 @@ export const samples = {
       "Changed database context to 'erp'.\nlot,name,qty\n---,----,---\n007,导管,20.00\n\n(1 行受影响)\n",
       'lot\tmade\tqty\n007\t2026-03-01 10:00:00.000\tNULL\n"A""2"\t2026-03-02 10:00:00.000\t1,200.5\n',
     ),
-  'a mail': () => ownFiles('email/api/testing/*.eml'),
+  'a mail': () => ownFiles('desk/email/api/testing/*.eml'),
   'SQL': () =>
     texts(
       `SELECT b.name, sum(i.amount) AS owed /* by /* one */ buyer */ FROM invoice i LEFT JOIN buyer b ON b.id = i.buyer

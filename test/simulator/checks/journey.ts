@@ -17,7 +17,7 @@ const maxCustomers = 4;
 /** A journey's users also write English, and choose ids. Ours are the words of our English mail, and generated ids. */
 const ourWords = (): IsOurs => {
   // A ticket quotes the chat and the self-diagnosis in their user's language.
-  const catalogues = '{messages/src/en/mail/!(chat),features/src/!(diagnosis)/messages/en}.ts';
+  const catalogues = '{messages/src/en/mail/!(chat),features/src/*/!(diagnosis)/messages/en}.ts';
   const english = textOf(join(import.meta.dirname, '../../../packages'), catalogues);
   return (flaw, words) => {
     // Users also write short sentences of ours, such as "The system is down".

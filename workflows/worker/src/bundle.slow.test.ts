@@ -20,8 +20,8 @@ test('the workflow bundle is under 2 MB', () => {
 test('the check reads the modules: the flow, the rules of the domain and the SDK are all there', () => {
   const paths = modulesOf(code).map((m) => m.path);
   for (const part of [
-    '/definitions/src/ticket/workflow.ts',
-    '/domain/src/ticket/rules.ts',
+    '/definitions/src/desk/ticket/workflow.ts',
+    '/domain/src/desk/ticket/rules.ts',
     '/@temporalio/workflow/',
   ])
     expect(paths.filter((p) => p.includes(part))).not.toEqual([]);

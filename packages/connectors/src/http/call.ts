@@ -12,7 +12,7 @@ export type Call = {
   body?: string | undefined;
   /** For the whole of it, the answer's body included. */
   timeoutMs: number;
-  /** Internal hosts and networks that may be called; see `domain/net`. */
+  /** Internal hosts and networks that may be called; see `domain/platform/net`. */
   allow: readonly string[];
   /** Replaces the trusted certificate authorities. */
   ca?: string | undefined;

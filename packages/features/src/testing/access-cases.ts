@@ -2,7 +2,9 @@
 import { rootOf } from '@perennial/devstack/here';
 import { importAll } from '@perennial/testkit/generate/tables';
 
-const { record, ...others } = Object.fromEntries(await importAll(rootOf(), 'testing/access-cases'));
+const { 'platform/record': record, ...others } = Object.fromEntries(
+  await importAll(rootOf(), 'testing/access-cases'),
+);
 
 // The standard records come last, because their rows give the other vendor records with the same numbers as Acme's.
 const cases = [...Object.values(others), record];

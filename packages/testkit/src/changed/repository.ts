@@ -1,7 +1,9 @@
 /** Reads the changed files and the test files from the checkout. */
+
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { globSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { areas } from '../house/areas.ts';
 import { workspacesOf } from '../house/check.ts';
 import { readModule } from '../house/module.ts';
 import { expectedSeconds, readLists } from '../suites/lists.ts';
@@ -24,9 +26,9 @@ export const changedSince = (root: string, commit: string): string[] => [
 
 export const featuresIn = (root: string): string[] => [
   ...platformTopics,
-  ...['packages/features/src', 'services/console/src/web/features'].flatMap((folder) =>
-    readdirSync(join(root, folder)).filter((name) => !/^(testing|registry)$|\./.test(name)),
-  ),
+  ...globSync(`{packages/features/src,services/console/src/web/features}/{${areas.join(',')}}/!(*.*)`, {
+    cwd: root,
+  }).map((path) => basename(path)),
 ];
 
 export const testFilesIn = (root: string): TestFile[] => {

@@ -12,7 +12,7 @@ const select = (changed, budgetMs = Number.POSITIVE_INFINITY) =>
   selectTests([changed], tests, { features, budgetMs });
 
 test.each([
-  ['services/console/src/web/features/ticket/page.tsx', 'test/e2e/journeys/console-desk.test.ts'],
+  ['services/console/src/web/features/desk/ticket/page.tsx', 'test/e2e/journeys/console-desk.test.ts'],
   [
     'services/console/src/web/features/delivery/upgrade/page.tsx',
     'test/e2e/journeys/console-delivery.test.ts',

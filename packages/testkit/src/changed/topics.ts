@@ -1,4 +1,5 @@
 /** Relates files by their paths. Imports cannot, because the registries import every feature. */
+import { areas } from '../house/areas.ts';
 
 /** Words in paths that stand for a feature of another name. */
 const synonyms: Record<string, string> = {
@@ -32,8 +33,8 @@ export const layerTests: Record<string, string[]> = {
   'deploy/**': ['packages/operator/src/deploy/*'],
   '**/env.ts': ['packages/operator/src/settings/*'],
   '**/messages/**': ['packages/messages/src/**'],
-  'packages/features/src/*/{meta,records,api}.ts': ['packages/testkit/src/generate/*'],
-  '{packages/features/src/*/{api.ts,api/**},packages/service-kit/src/**}': [
+  'packages/features/src/*/*/{meta,records,api}.ts': ['packages/testkit/src/generate/*'],
+  '{packages/features/src/*/*/{api.ts,api/**},packages/service-kit/src/**}': [
     'packages/operator/src/client-types.test.ts',
     'services/intake/src/*',
   ],
@@ -44,9 +45,11 @@ export const layerTests: Record<string, string[]> = {
   ],
 };
 
+const areaFolder = new RegExp(`/(${areas.join('|')})/`);
+
 /** The features that a path names, as a folder or as words of a file's name, also in the plural. */
 export const topicsOf = (path: string, features: readonly string[]): string[] => {
-  const words = `-${path.replaceAll(/[/.]/g, '-')}-`;
+  const words = `-${path.replace(areaFolder, '/').replaceAll(/[/.]/g, '-')}-`;
   return [...features, ...Object.keys(synonyms)]
     .filter((name) => words.includes(`-${name}-`) || words.includes(`-${name}s-`))
     .map((name) => synonyms[name] ?? name);

@@ -1,6 +1,7 @@
 /** A registry is a static list of imports: the file of one name from every feature that has it. */
 import { globSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { areas } from '../house/areas.ts';
 
 export const featuresFolder = 'packages/features/src';
 
@@ -24,14 +25,14 @@ const registries: Record<string, Registry> = {
   report: { name: 'reports', shape: 'flat' },
 };
 
+/** Each as `area/name`. They are sorted by name, so that moving one to another area changes no order. */
 export const featuresWith = (root: string, file: string): string[] =>
-  globSync(`*/${file}.ts`, { cwd: join(root, featuresFolder) })
-    .map((path) => path.split('/')[0] ?? path)
-    .filter((feature) => feature !== 'registry' && feature !== 'testing')
-    .sort();
+  globSync(`{${areas.join(',')}}/*/${file}.ts`, { cwd: join(root, featuresFolder) })
+    .map((path) => path.slice(0, -`/${file}.ts`.length))
+    .sort((a, b) => (basename(a) < basename(b) ? -1 : 1));
 
 const identifier = (feature: string, name: string): string =>
-  `${feature}-${name}`.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+  `${basename(feature)}-${name}`.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 
 export const registrySource = (file: string, { name, shape }: Registry, features: string[]): string => {
   const imports = features.map(

@@ -1,8 +1,9 @@
 /** The import rules among the folders of `packages/features`. */
 import { createRequire } from 'node:module';
-import { join, posix } from 'node:path';
+import { basename, join, posix } from 'node:path';
 import type { FeatureMeta } from '@perennial/feature-kit/define';
 import { featuresFolder, featuresWith } from '../generate/registries.ts';
+import { areas } from './areas.ts';
 
 /** The folders that have a `meta.ts`, each with the modules that it may import. The other folders are the platform. */
 export type Modules = ReadonlyMap<string, readonly string[]>;
@@ -12,7 +13,7 @@ export const modulesOf = (root: string): Modules => {
   return new Map(
     featuresWith(root, 'meta').map((name) => {
       const { meta }: { meta: FeatureMeta } = load(join(root, featuresFolder, name, 'meta.ts'));
-      return [name, meta.uses ?? []];
+      return [basename(name), meta.uses ?? []];
     }),
   );
 };
@@ -27,13 +28,15 @@ const sharedModule = 'product';
 export const featureRule = (path: string, from: string, modules: Modules): string | undefined => {
   if (!path.startsWith(`${featuresFolder}/`) || !from.startsWith('.')) return undefined;
   const file = posix.relative(featuresFolder, path);
-  const [own = ''] = file.split('/');
-  const [other = '', part, name] = posix.join(posix.dirname(file), from).split('/');
-  if (own === other || startUp.includes(own)) return undefined;
+  const [area = '', own] = file.split('/');
+  const [otherArea = '', other = '', part, name] = posix.join(posix.dirname(file), from).split('/');
+  if (startUp.includes(area) || !areas.includes(otherArea) || own === other) return undefined;
+  if (areas.includes(area) && areas.indexOf(otherArea) > areas.indexOf(area))
+    return `${area} comes before ${otherArea} in areas.ts: move the code down, or declare a hook`;
   if (part === 'api.ts' || (part === 'api' && name !== 'index.ts'))
     return `a feature imports the routes of ${other} only through its api/index.ts`;
   if (!modules.has(other) || other === sharedModule) return undefined;
-  const uses = modules.get(own);
+  const uses = own === undefined ? undefined : modules.get(own);
   if (!uses) return 'the platform reaches a module only through a registry';
   return uses.includes(other) ? undefined : `add '${other}' to \`uses\` in ${own}/meta.ts`;
 };

@@ -45,7 +45,7 @@ describe('a violating file is red', () => {
     ['store', 'src/x.ts', `type A = import('@perennial/compose/zh').A;`, /store may import domain/],
     ['store', 'src/x.ts', `import { a } from '../../domain/src/errors.ts';`, /must not leave its workspace/],
     ['store', 'src/x.ts', `import { a } from '@perennial/store/open';`, /relative paths/],
-    ['intake', 'src/features/a/x.ts', `import { b } from '../b/find.ts';`, /through its index.ts/],
+    ['intake', 'src/features/desk/a/x.ts', `import { b } from '../b/find.ts';`, /through its index.ts/],
     ['intake', 'src/x.ts', `import { a } from '@perennial/testkit/stack/start';`, /only tests may/],
     [
       'intake',
@@ -120,7 +120,7 @@ describe('what the design allows is green', () => {
     ['features', 'src/a/x.ts', 'store.approvals.get(scope, no); app.request(path);'],
     ['intake', 'src/x.ts', `import { ticketWorkflow } from '@perennial/definitions/desk/ticket/contract';`],
     ['intake', 'src/x.ts', `import { guardedFetch } from '@perennial/channels/guarded-fetch';`],
-    ['intake', 'src/features/a/x.ts', `import { b } from '../b/index.ts';`],
+    ['intake', 'src/features/desk/a/x.ts', `import { b } from '../b/index.ts';`],
     ['intake', 'src/env.ts', `export const port = process.env.PORT;`],
     ['intake', 'src/x.ts', `const note = 'process.env'; // process.env`],
     ['intake', 'src/x.test.ts', `import { startStack } from '@perennial/testkit/stack/start';`],
@@ -200,7 +200,7 @@ test.each([
   ['training/api/read.ts', 'csv', 1],
   ['training/api/read.ts', 'workbook/cell', 1],
   ['training/api/read.ts', 'read-table', 0],
-  ['upgrade/results/workbook.ts', 'workbook/cell', 0],
+  ['delivery/upgrade/results/workbook.ts', 'workbook/cell', 0],
 ])('an importer reads sheets only through the column mapper: %s imports %s', (file, module, count) => {
   const source = `import { one } from '@perennial/tabular/${module}';`;
   expect(checkFile(aWorkspace('features'), `packages/features/src/${file}`, source)).toHaveLength(count);

@@ -50,7 +50,7 @@ const rawSheetReaders =
   /^@perennial\/tabular\/(csv|report-header|workbook\/(cell|sheet|visible-grid)|stream\/(csv-records|read-records|record-scanner))$/;
 
 /** Migrations and the results of checks need each stored value exactly, and have no fixed columns. */
-const readsRawSheets = /^packages\/(connectors|features\/src\/upgrade\/results)\//;
+const readsRawSheets = /^packages\/(connectors|features\/src\/delivery\/upgrade\/results)\//;
 
 /** Plain data that imports nothing. */
 const generatedTables = /\/generated\/features(\.ts)?$/;
@@ -131,7 +131,9 @@ const checkRelative = (ws: Workspace, path: string, one: Import, complain: Compl
   const target = posix.join(posix.dirname(path), one.from);
   if (!target.startsWith(`${ws.dir}/`))
     complain(`imports ${one.from}`, 'a relative path must not leave its workspace');
-  const [own, other] = [path, target].map((file) => /^services\/.*\/features\/[^/]+\//.exec(file)?.[0]);
+  const [own, other] = [path, target].map(
+    (file) => /^services\/.*\/features\/[^/]+\/[^/]+\//.exec(file)?.[0],
+  );
   if (own && other && own !== other && target !== `${other}index.ts` && !isTest(path))
     complain(`imports ${one.from}`, 'a feature imports another feature only through its index.ts');
 };
@@ -165,7 +167,9 @@ const checkBaseline = (path: string, module: Module, complain: Complain): void =
 
 const checkSignatures = (ws: Workspace, path: string, module: Module, complain: Complain): void => {
   if (path === signatureRequest || ws.name === 'store' || isTest(path)) return;
-  const importsRequest = module.imports.some(({ from }) => from === `${scope}store/approval/request`);
+  const importsRequest = module.imports.some(
+    ({ from }) => from === `${scope}store/platform/approval/request`,
+  );
   if (module.requestsApproval || importsRequest)
     complain('requests an approval from the store', `call requestSignature of ${signatureRequest}`);
 };

@@ -41,7 +41,7 @@ export const labelFaults = (labels: readonly Label[]): Violation[] =>
 /** Without the texts of reports and findings, which signatures and hashes cover. */
 const catalogues = [
   'packages/messages/src/en/{cli,console,pages,labels,mail}/*.ts',
-  'packages/features/src/*/messages/**/en.ts',
+  'packages/features/src/*/*/messages/**/en.ts',
 ];
 
 /** Every text in a module's exports, by its path of keys. The modules differ only in the name of their export. */

@@ -17,24 +17,24 @@ const retiredWays: RetiredWay[] = [
       /^packages\/channels\//,
       /^services\/notification\/src\/dispatch\/dispatch\.ts$/,
       // It pages staff who have just been chosen.
-      /^packages\/features\/src\/paging\/actions\/send\.ts$/,
+      /^packages\/features\/src\/desk\/paging\/actions\/send\.ts$/,
     ],
     rule: 'queue a delivery with notify(), so that its reader is tested when it is sent',
   },
   {
     pattern: /(?<!\/readers(\.ts)?'[\s\S]*)\brows\.(tickets|archive|events)\b/,
     allowed: [
-      /^packages\/store\/src\/ticket\/(readers|flush|open|recover-opening|restamp)\.ts$/,
+      /^packages\/store\/src\/desk\/ticket\/(readers|flush|open|recover-opening|restamp)\.ts$/,
       // These work for the system or for staff.
-      /^packages\/store\/src\/(alert|archive-index|concession|contract|erasure|opening|oversight|recalculation|ticket-import|watchdog)\//,
-      /^packages\/store\/src\/(delivery\/hold|run\/open-tickets|search\/(indexer|pending|vocabulary)|ticket\/(complete-records|count-guesses|same-outage))\.ts$/,
-      /^packages\/features\/src\/retention\//,
+      /^packages\/store\/src\/\w+\/(alert|archive-index|concession|contract|erasure|opening|oversight|recalculation|ticket-import|watchdog)\//,
+      /^packages\/store\/src\/\w+\/(notification\/hold|run\/open-tickets|search\/(indexer|pending|vocabulary)|ticket\/(complete-records|count-guesses|same-outage))\.ts$/,
+      /^packages\/features\/src\/platform\/retention\//,
       // These read the tickets that their callers have chosen.
-      /^packages\/store\/src\/(quarterly-report\/(facts|work-done)|search\/(documents|lessons))\.ts$/,
-      /^packages\/features\/src\/(annual-review\/queries\/what-if|inbox\/queries\/ticket-heads)\.ts$/,
+      /^packages\/store\/src\/\w+\/(quarterly-report\/(facts|work-done)|search\/(documents|lessons))\.ts$/,
+      /^packages\/features\/src\/\w+\/(annual-review\/queries\/what-if|inbox\/queries\/ticket-heads)\.ts$/,
       // These read no cancelled ticket, and only at a site or under a contract that the caller reads.
-      /^packages\/store\/src\/site\/context\.ts$/,
-      /^packages\/features\/src\/(contract-year\/queries\/reads|monitor\/queries\/repository)\.ts$/,
+      /^packages\/store\/src\/delivery\/site\/context\.ts$/,
+      /^packages\/features\/src\/\w+\/(contract-year\/queries\/reads|monitor\/queries\/repository)\.ts$/,
     ],
     rule: 'limit a query of tickets to its reader with @perennial/store/desk/ticket/readers',
   },
@@ -45,7 +45,7 @@ const retiredWays: RetiredWay[] = [
       // These serve paths that are not in the OpenAPI document.
       /^(packages\/service-kit|services\/console)\/src\/app\.ts$/,
       /^services\/intake\/src\/pages\/widget\.ts$/,
-      /^packages\/features\/src\/identity\/api\/demo\//,
+      /^packages\/features\/src\/platform\/identity\/api\/demo\//,
     ],
     rule: 'return respond() of route(), which applies the response schema',
   },
@@ -55,7 +55,7 @@ const retiredWays: RetiredWay[] = [
       formatter,
       /^packages\/domain\/src\/time\/china\.ts$/,
       // It translates 北京时间, which is that zone whatever the default is.
-      /^packages\/features\/src\/register\/api\/cell-value\.ts$/,
+      /^packages\/features\/src\/customers\/register\/api\/cell-value\.ts$/,
     ],
     rule: 'use defaultTimeZone of @perennial/messages/format/zone',
   },
@@ -64,9 +64,9 @@ const retiredWays: RetiredWay[] = [
     allowed: [
       formatter,
       // Workflow code has no time zone database.
-      /^packages\/domain\/src\/flow\/display\/rules\.ts$/,
+      /^packages\/domain\/src\/platform\/flow\/display\/rules\.ts$/,
       // These write values for a database or a file, not for a reader.
-      /^packages\/(connectors\/|domain\/src\/migration\/)/,
+      /^packages\/(connectors\/|domain\/src\/delivery\/migration\/)/,
       /^services\/reporting\/src\/quarterly-report\/table\.ts$/,
     ],
     rule: 'format a date with @perennial/messages/format/time',
@@ -89,14 +89,14 @@ const retiredWays: RetiredWay[] = [
   {
     pattern: /Math\.min\(.*(\b2 \*\* [a-z]|\bpause \* 2|2 \* pause)/,
     // Rules modules import nothing, and these are the rounds of a page, not retries.
-    allowed: [/^packages\/domain\/src\/(time\/back-off|paging\/rules)\.ts$/],
+    allowed: [/^packages\/domain\/src\/(time\/back-off|desk\/paging\/rules)\.ts$/],
     rule: 'pause before a retry with backOffMs of @perennial/domain/time/back-off',
   },
   {
     // The pattern of an SQL comment.
     pattern: /(?<!<!)--(\(\?=\\s|\[\^\\n|\.\*)/,
     allowed: [
-      /^packages\/domain\/src\/sql\/lexer\.ts$/,
+      /^packages\/domain\/src\/platform\/sql\/lexer\.ts$/,
       // Its result is part of a site's stored fingerprint.
       /^packages\/connectors\/src\/upgrade\/data\/mysql-objects\.ts$/,
     ],
@@ -110,7 +110,7 @@ const retiredWays: RetiredWay[] = [
   {
     pattern: /\.watch(<[^(]*>)?\((\[|pipeline)|\bwake: \(\) => /,
     allowed: [
-      /^packages\/(store\/src\/queue\/changes|service-kit\/src\/poll)\.ts$/,
+      /^packages\/(store\/src\/platform\/queue\/changes|service-kit\/src\/poll)\.ts$/,
       // A workflow's own event loop reads no queue.
       /^workflows\/definitions\//,
     ],
@@ -120,11 +120,11 @@ const retiredWays: RetiredWay[] = [
     pattern: /\bpostDynamicForm\(/,
     allowed: [
       // One call serves a table of steps.
-      /web\/features\/(approval|credit|field-work|migration|ticket|upgrade)\/queries\.ts$/,
-      /web\/features\/(change\/actions|customization\/page|field-work\/panel|problem\/step)\.tsx$/,
+      /web\/features\/\w+\/(approval|credit|field-work|migration|ticket|upgrade)\/queries\.ts$/,
+      /web\/features\/\w+\/(change\/actions|customization\/page|field-work\/panel|problem\/step)\.tsx$/,
       // The fields, or the body's keys, come from data.
-      /web\/features\/(automation\/(definitions|rule-preview)|inbound\/(call|message))\.tsx$/,
-      /web\/features\/(customer\/people|launch\/mapping\/table-list|requirement\/row|retention\/settings)\.tsx$/,
+      /web\/features\/\w+\/(automation\/(definitions|rule-preview)|inbound\/(call|message))\.tsx$/,
+      /web\/features\/\w+\/(customer\/people|launch\/mapping\/table-list|requirement\/row|retention\/settings)\.tsx$/,
     ],
     rule: 'send a form with postForm, and declare its fields as FieldOf the route',
   },

@@ -142,7 +142,7 @@ export type Fault = {
   why: 'outside a transaction' | 'without its audit event' | 'without a new version';
 };
 
-/** What `store/reference/cache.ts` holds. A transaction that writes to one of these must renew the version. */
+/** What `store/platform/reference/cache.ts` holds. A transaction that writes to one of these must renew the version. */
 const referenceData: readonly string[] = [
   'registers',
   'contracts',

@@ -7,7 +7,7 @@ import { readLists } from './lists.ts';
 import { findTestFiles } from './test-files.ts';
 
 const quickFlow = 'packages/features/src/quality/survey/api.flow.test.ts';
-const longFlow = 'packages/features/src/survey/long.flow.test.ts';
+const longFlow = 'packages/features/src/quality/survey/long.flow.test.ts';
 
 /** The problems of a valid checkout, after `changes` are written to it. */
 const problemsWith = (changes) => {
@@ -16,7 +16,7 @@ const problemsWith = (changes) => {
   const files = {
     [quickFlow]: '',
     [longFlow]: '',
-    'packages/features/src/survey/rules.test.ts': '',
+    'packages/features/src/quality/survey/rules.test.ts': '',
     'test/e2e/journeys/desk.test.ts': '',
     'test/bench/link.soak.test.ts': '',
     'node_modules/library/index.test.js': '',

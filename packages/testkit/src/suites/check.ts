@@ -8,9 +8,7 @@ import { featureOf, isSoakFile, matchesAny, usesServers } from './test-kind.ts';
 const neverRun = (files: readonly string[]): string[] =>
   files
     .filter((path) => projectOf(path) === undefined)
-    .map(
-      (path) => `${path}: no command runs this file. Name or move it as docs/develop/contributing.md says.`,
-    );
+    .map((path) => `${path}: no command runs this file. Name or move it as docs/develop/testing.md says.`);
 
 const staleEntries = (files: readonly string[], { slow, ci }: Lists): string[] => {
   const withoutSoak = files.filter((path) => !isSoakFile(path));

@@ -5,8 +5,8 @@ const seconds = {
   'packages/store/src/a.store.test.ts': 31,
   'packages/store/src/b.store.test.ts': 30,
   'packages/features/src/quality/survey/api.flow.test.ts': 40,
-  'packages/features/src/survey/long.flow.test.ts': 60,
-  'packages/features/src/survey/rules.test.ts': 1,
+  'packages/features/src/quality/survey/long.flow.test.ts': 60,
+  'packages/features/src/quality/survey/rules.test.ts': 1,
   'packages/operator/src/pack/bundle.slow.test.ts': 2,
   'test/e2e/journeys/desk.test.ts': 836,
 };
@@ -22,7 +22,7 @@ const slowFilesAt = (slowdown) => {
 test('npm test keeps each feature’s quickest file on real servers, and the shortest files that fit', () => {
   expect([...slowFilesAt(1)]).toEqual([
     ['test/e2e/journeys/desk.test.ts', 836],
-    ['packages/features/src/survey/long.flow.test.ts', 60],
+    ['packages/features/src/quality/survey/long.flow.test.ts', 60],
     ['packages/store/src/a.store.test.ts', 31],
     ['packages/operator/src/pack/bundle.slow.test.ts', 2],
   ]);

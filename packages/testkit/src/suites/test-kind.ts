@@ -17,9 +17,9 @@ export const isSoakFile = (path: string): boolean => path.endsWith('.soak.test.t
 /** Such a file is never part of `npm test`, however short it is. */
 export const isSlowByName = (path: string): boolean => ['journey', 'slow'].includes(kindOf(path));
 
-/** The folder in `packages/features/src` that holds the file, if any. */
+/** The feature in `packages/features/src` that holds the file, if any. */
 export const featureOf = (path: string): string | undefined =>
-  /^packages\/features\/src\/([^/]+)\//.exec(path)?.[1];
+  /^packages\/features\/src\/[^/]+\/([^/]+)\//.exec(path)?.[1];
 
 export const matchesAny = (path: string, patterns: readonly string[]): boolean =>
   patterns.some((pattern) => (/[*{]/.test(pattern) ? matchesGlob(path, pattern) : path === pattern));

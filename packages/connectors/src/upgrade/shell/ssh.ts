@@ -14,7 +14,7 @@ import { openTunnel } from './tunnel.ts';
 export type SshOptions = Omit<SshLogin, 'key'> & {
   /** The private key itself. */
   key: string;
-  /** Internal hosts and networks that may be dialled; see `domain/net`. */
+  /** Internal hosts and networks that may be dialled; see `domain/platform/net`. */
   allow: readonly string[];
 };
 

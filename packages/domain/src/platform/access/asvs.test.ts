@@ -63,7 +63,7 @@ test.each([
   ['a changed status', /(?<=^\| 1\.2\.6 .*)Not applicable/m, 'Open', 'the counts should read'],
   ['a tested row without a test', /(?<=^\| 1\.2\.6 .*)Not applicable/m, 'Tested', '1.2.6 names no test'],
   ['a missing file', /asvs\.test\.ts/, 'gone.test.ts', 'gone.test.ts does not exist'],
-  ['a test outside the suite', /packages\/domain\/src\/access\/asvs/, 'docs/asvs', 'is never run'],
+  ['a test outside the suite', /packages\/domain\/src\/platform\/access\/asvs/, 'docs/asvs', 'is never run'],
 ])('%s is reported', (_, from, to, problem) => {
   expect(problemsIn(checklist.replace(from, to))).toContainEqual(expect.stringContaining(problem));
 });

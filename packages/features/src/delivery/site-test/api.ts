@@ -11,7 +11,7 @@ import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { siteOf } from '../../prevention/monitor/api/index.ts';
 import { productOfSite } from '../../prevention/product/queries/of-site.ts';
-import { currentList } from './queries/coverage.ts';
+import { currentList } from '../../prevention/product/queries/site-coverage.ts';
 
 const response = model('SiteTest', {
   site: z.string(),

@@ -4,7 +4,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { type Context, Hono } from 'hono';
 import { hooks } from '../../registry/hooks.ts';
 import { reports } from '../../registry/report.ts';
-import { type Report } from '../../report.ts';
+import type { Report } from '../../report.ts';
 import type { Holder, LinkDeps } from './holder.ts';
 
 const formats = ['html', 'pdf'] as const;

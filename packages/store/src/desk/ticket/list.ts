@@ -15,7 +15,7 @@ import { type ArchiveIndexRow, pageOf as indexPageOf, pageSize } from '../../pla
 import { ticketNo } from './number.ts';
 import type { TicketFilter } from './port.ts';
 import { ofSiteContact, staffOnlyTickets } from './readers.ts';
-import { type TicketRow } from './row.ts';
+import type { TicketRow } from './row.ts';
 
 type Query = {
   tenant: string;

@@ -6,7 +6,7 @@ import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import type { mongo } from 'mongoose';
 import type { Collections } from '../../core/collections.ts';
 import { tenantKey } from '../../core/tenant-key.ts';
-import { type TicketRow } from './row.ts';
+import type { TicketRow } from './row.ts';
 
 type Filter = mongo.Filter<TicketRow>;
 type Owner = Pick<Scope, 'tenant' | 'customer'>;

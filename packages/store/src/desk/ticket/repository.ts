@@ -30,7 +30,7 @@ import type { TicketFlush } from './port.ts';
 import { settled } from './position.ts';
 import { readableAmong, readableBy, staffOnlyTickets } from './readers.ts';
 import { recoverOpening } from './recover-opening.ts';
-import { type TicketRow } from './row.ts';
+import type { TicketRow } from './row.ts';
 import { sameOutage } from './same-outage.ts';
 import type { TicketDeps } from './ticket-deps.ts';
 

@@ -9,7 +9,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { contextOf } from '../../core/bulk-client.ts';
 import { openClient } from '../../core/client.ts';
 import { reapplyErasures } from '../backup/reapply-erasures.ts';
-import { renewPseudonyms } from './renew-pseudonyms.ts';
+import { renewPseudonyms } from './format-11.ts';
 import { foundIn, now, scopeOf, tenant } from './testing/person.ts';
 import { tick } from './testing/tick.ts';
 

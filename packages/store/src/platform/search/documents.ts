@@ -12,7 +12,7 @@ import {
 } from '@perennial/domain/platform/search/ticket-text';
 import type { Collections } from '../../core/collections.ts';
 import { tenantKey } from '../../core/tenant-key.ts';
-import { type TicketRow } from '../../desk/ticket/row.ts';
+import type { TicketRow } from '../../desk/ticket/row.ts';
 import { foldedText } from './folded-text.ts';
 import { learnedFrom } from './lessons.ts';
 import type { DocumentRef } from './row.ts';

@@ -6,7 +6,7 @@ import { findPersonalDetails } from '@perennial/domain/desk/article/personal-det
 import type { Collections } from '../../core/collections.ts';
 import { tenantKey } from '../../core/tenant-key.ts';
 import type { Session } from '../../core/transaction.ts';
-import { type TicketRow } from '../../desk/ticket/row.ts';
+import type { TicketRow } from '../../desk/ticket/row.ts';
 
 const maxLessons = 20;
 /** The start of a description says what it is about. A signature comes later. */

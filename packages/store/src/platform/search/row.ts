@@ -1,6 +1,6 @@
 /**
  * A tenant's index is a list of immutable segments, as in Lucene. A changed document is added to a new segment, which
- * hides its older versions, and small segments are merged. See docs/develop/architecture.md.
+ * hides its older versions, and small segments are merged. See docs/develop/internals.md#search-index.
  */
 import type { SearchKind } from '@perennial/domain/platform/search/rules';
 import type { mongo } from 'mongoose';

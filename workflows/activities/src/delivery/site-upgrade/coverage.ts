@@ -7,13 +7,13 @@ import { isSurveyed } from '@perennial/domain/delivery/site-survey/plan';
 import type { ScriptedPlan } from '@perennial/domain/delivery/upgrade/plan/rules';
 import type { SiteUpgrade } from '@perennial/domain/delivery/upgrade/site/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { type Listed, listFor } from '@perennial/features/delivery/site-test/queries/coverage';
 import type { Surveying } from '@perennial/features/delivery/site-test/worker/survey';
 import {
   coveredDatabases,
   judgeSurvey,
   surveySite,
 } from '@perennial/features/delivery/site-test/worker/survey';
+import { type Listed, listFor } from '@perennial/features/prevention/product/queries/site-coverage';
 import { asEvidence, evidenceIn, msg, type Text, toField } from '@perennial/messages/message';
 import { clipLines } from '../../platform/flow/capped.ts';
 import type { SiteDeps } from './deps.ts';

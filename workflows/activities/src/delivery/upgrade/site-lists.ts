@@ -9,7 +9,7 @@ import { scriptedPlan } from '@perennial/domain/delivery/upgrade/manual/scripted
 import { isScriptless } from '@perennial/domain/delivery/upgrade/manual/scriptless';
 import type { UpgradePlan } from '@perennial/domain/delivery/upgrade/plan/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { listFor } from '@perennial/features/delivery/site-test/queries/coverage';
+import { listFor } from '@perennial/features/prevention/product/queries/site-coverage';
 import { type Message, msg, sentences } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import type { UpgradeDeps } from './deps.ts';

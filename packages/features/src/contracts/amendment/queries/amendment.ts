@@ -2,7 +2,7 @@ import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { draftOf, historyOf, inForceAt } from '@perennial/store/contracts/contract/history';
-import { type Proposed } from '@perennial/store/contracts/contract/port';
+import type { Proposed } from '@perennial/store/contracts/contract/port';
 import type { Store } from '../../../store.ts';
 import { amendmentFacts } from '../../concession/actions/amendment.ts';
 import type { Amendment } from '../../concession/actions/amendment-texts.ts';

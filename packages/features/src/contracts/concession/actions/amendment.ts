@@ -26,7 +26,7 @@ import {
   inForceAt,
   type VersionInForce,
 } from '@perennial/store/contracts/contract/history';
-import { type Proposed } from '@perennial/store/contracts/contract/port';
+import type { Proposed } from '@perennial/store/contracts/contract/port';
 import { everyItem } from '@perennial/store/every-item';
 import type { RenewalCheck } from '../../../hooks.ts';
 import { rowsIn } from '../../../platform/record/register-rows.ts';

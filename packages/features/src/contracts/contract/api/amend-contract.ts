@@ -19,7 +19,7 @@ import {
   inForceAt,
   type VersionInForce,
 } from '@perennial/store/contracts/contract/history';
-import { type ContractVersion, type Proposed } from '@perennial/store/contracts/contract/port';
+import type { ContractVersion, Proposed } from '@perennial/store/contracts/contract/port';
 import { isHeldRow } from '@perennial/store/customers/register/held';
 import type { NewRun, RunTarget } from '@perennial/store/platform/run/port';
 import type { IntakeDeps } from '../../../api-deps.ts';

@@ -4,7 +4,7 @@ import { pinCalendars } from '@perennial/domain/contracts/contract/pin';
 import type { Contract, ContractDraft } from '@perennial/domain/contracts/contract/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { draftOf, historyOf, inForceAt } from '@perennial/store/contracts/contract/history';
-import { type Proposed } from '@perennial/store/contracts/contract/port';
+import type { Proposed } from '@perennial/store/contracts/contract/port';
 import type { OpenTicket } from '@perennial/store/platform/run/port';
 import type { Store } from '../../../store.ts';
 import { type Coming, calendarVersions } from './pinning.ts';

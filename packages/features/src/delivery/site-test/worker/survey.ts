@@ -18,7 +18,11 @@ import type { TestResult } from '@perennial/domain/delivery/site-test/rules';
 import { english, msg, multiline } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';
-import { type Declarations, type Listed, listFor } from '../queries/coverage.ts';
+import {
+  type Declarations,
+  type Listed,
+  listFor,
+} from '../../../prevention/product/queries/site-coverage.ts';
 import { failed, gatewayOf, passed, type Tested, type Trial, warned } from './trial.ts';
 
 export type Surveying = Omit<Tested, 'store'> &

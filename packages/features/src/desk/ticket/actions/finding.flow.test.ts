@@ -109,34 +109,34 @@ const checkHealth = (site, no) => {
 
 /** By the file that opens the ticket. Each makes its cause occur at the site. */
 const causes = {
-  'advisory/actions/track.ts': async (site) => {
+  'prevention/advisory/actions/track.ts': async (site) => {
     await addSite(site, { installed: [{ product: 'erp', version: '7.0.0' }] });
     await advise('OWN-1', '7.0.0', 'CRITICAL');
   },
-  'backup-policy/actions/track.ts': async (site) => {
+  'prevention/backup-policy/actions/track.ts': async (site) => {
     await send(site, 'backup-policy', { rpo: '24h', rto: '4h' }, 'PUT');
     await send(site, 'backups', { status: 'failed', finishedAt: ago(0) });
   },
-  'capacity/actions/series.ts': (site) =>
+  'prevention/capacity/actions/series.ts': (site) =>
     send(site, 'capacity/disk/samples', { samples: [{ value: 100, limit: 100 }] }),
-  'drill/actions/due.ts': async (site) => {
+  'prevention/drill/actions/due.ts': async (site) => {
     const settings = { rpo: '1h', rto: '4h', stanza: 'erp', drill: someDrillSettings, drillEveryDays: 2 };
     await send(site, 'backup-policy', settings, 'PUT');
     const policy = await t.store.backupPolicies.get(system, site);
     await trackDrills({ ...t.deps, now: () => t.clock.now + 20 * dayMs }, policy);
   },
-  'drill/actions/end.ts': (site) => drill(site, 'failed'),
-  'fleet/actions/drift-ticket.ts': (site) => {
+  'prevention/drill/actions/end.ts': (site) => drill(site, 'failed'),
+  'delivery/fleet/actions/drift-ticket.ts': (site) => {
     const planned = { version: '9.0.0', on: '2026-01-01', plan: 'VP-1001' };
     return openDriftTicket(t.deps, system, { site, product: 'erp', installed: '8.0.0', planned }, 1);
   },
-  'health-check/actions/actions.ts': (site) => checkHealth(site, 'HC-1001'),
+  'prevention/health-check/actions/actions.ts': (site) => checkHealth(site, 'HC-1001'),
   // Before the cutover, the migration's own mail reports a finding.
-  'migration/actions/issue-ticket.ts': (site) => {
+  'delivery/migration/actions/issue-ticket.ts': (site) => {
     const issue = { kind: 'finding', about: 'smoke', title: 'Blocked', description: 'No rows', urgent: true };
     return openIssue(t.deps, system, { no: 'M-1001', site, issue, time: 1 });
   },
-  'monitor/actions/outage-ticket.ts': async (site) => {
+  'prevention/monitor/actions/outage-ticket.ts': async (site) => {
     await watch(site);
     const failure = (i) => ({ check: 'monitor/web', at: t.clock.now + i * 60_000, outcome: 'failed' });
     const results = [0, 1, 2, 3].map((i) => ({ ...failure(i), tookMs: 5, evidence: 'ECONNREFUSED' }));
@@ -144,14 +144,14 @@ const causes = {
     await recordAgentResults(t.store, { tenant: 'north', site }, results);
     await reviewSite(t.deps, await t.store.outages.claimReview());
   },
-  'monitor/actions/silent-agents.ts': async (site) => {
+  'prevention/monitor/actions/silent-agents.ts': async (site) => {
     await addSite(site, { checkAgent: 'plant' });
     await watch(site);
     const agents = { list: async () => [{ id: 'plant', site, seenAt: t.clock.now - hourMs }] };
     const health = { ...t.store.health, intakeUpSince: async () => 0 };
     await trackSilentAgents({ ...t.deps, store: { ...t.store, agents, health } }, 'north');
   },
-  'security-review/actions/decide.ts': async (site) => {
+  'prevention/security-review/actions/decide.ts': async (site) => {
     const no = await review(site, []);
     const decisions = [{ account: 'zhang', decision: 'revoke' }];
     const { approval } = (await t.post('owen', `/v1/security-reviews/${no}/decisions`, { decisions })).json;
@@ -159,11 +159,11 @@ const causes = {
     await trackSignature(t.deps, await t.store.securityReviews.get(system, no));
   },
   // Nothing says which database the site has.
-  'security-review/actions/open.ts': async (site) => {
+  'prevention/security-review/actions/open.ts': async (site) => {
     await send(site, 'security-policy', { accounts: 'SELECT login FROM users' }, 'PUT');
     await openDueReview(t.deps, { ...(await t.store.securityPolicies.get(system, site)), openedAt: 0 });
   },
-  'security-review/actions/run.ts': (site) => review(site, [['zhang', 'SUPERUSER']]),
+  'prevention/security-review/actions/run.ts': (site) => review(site, [['zhang', 'SUPERUSER']]),
 };
 
 test('the list of causes is complete', () => {
