@@ -11,7 +11,7 @@ import { givenIn } from './given.ts';
 import { entryPoint, toolsRoot } from './here.ts';
 import { changedSettings, keptSettings } from './kept-settings.ts';
 import { localServices } from './local-services.ts';
-import { type StartOptions } from './options.ts';
+import type { StartOptions } from './options.ts';
 import { StartFailure } from './process/await-ready.ts';
 import { holder } from './process/claim.ts';
 import { compactEnv } from './process/shared.ts';

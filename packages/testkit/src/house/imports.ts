@@ -1,4 +1,7 @@
-/** The import rules of the house, applied to one file or one package.json. Pure: the caller reads the disk. */
+/**
+ * The import rules, applied to one file or one package.json. They share a parse with the rules about code, so
+ * `dependency-cruiser` would only add a second pass, of about 20 s, to each check.
+ */
 import { posix } from 'node:path';
 import { featureRule, type Modules } from './features.ts';
 import { contractOnly, type Layer, layers, reserved } from './layers.ts';

@@ -51,7 +51,7 @@ const one = { body: { items: [{ id: 'cn-office' }] } };
 
 test.each([
   ['import', 'office.yaml', 'application/yaml', 'id: cn-office\nweek: {}\n'],
-  ['apply', 'office.json', 'application/json', '{"id":"cn-office","tz":"Asia/Shanghai","week":{}}'],
+  ['import', 'office.json', 'application/json', '{"id":"cn-office","tz":"Asia/Shanghai","week":{}}'],
 ])('%s %s sends a calendar as it is, under its type', async (verb, file, type, body) => {
   api.reply({ status: 201, body: applied({ run: undefined }) });
   const { code } = await perennial('calendar', verb, file, '--reason', 'new hours');

@@ -66,6 +66,8 @@ test('trace is a line for each site, document and reader', async () => {
       ],
       documents: [{ id: 'manual', title: 'User manual', owner: 'li.wei', done: { at: 'x' } }],
       readers: [{ person: 'ann', read: false }],
+      requirements: [],
+      affected: [],
     },
   });
   const { out } = await perennial('regulation', 'trace', 'udi-3');
