@@ -1,5 +1,5 @@
 /** The chat's answers to questions that were kept aside while the ranking was tuned. All are model-written and model-labelled. */
-import { isWorthAsking, judgeOutage } from '@perennial/domain/desk/inbound/urgency/judge';
+import { judgeChat } from '@perennial/domain/desk/inbound/urgency/judge';
 import {
   measureAnswers,
   rowsOf,
@@ -12,10 +12,7 @@ import type { Measured, Say } from '../part.ts';
 
 const rows = (file: string): string[][] => rowsOf(new URL(file, import.meta.url));
 
-const interrupts = ([question = '']: string[]): boolean => {
-  const verdict = judgeOutage(question);
-  return verdict === 'outage' || (verdict === 'unsure' && isWorthAsking(question));
-};
+const interrupts = ([question = '']: string[]): boolean => ['outage', 'unsure'].includes(judgeChat(question));
 
 export const chat = async (_: number, say: Say): Promise<Measured> => {
   await using closing = new AsyncDisposableStack();

@@ -1,11 +1,7 @@
 /** The reply to a question: the articles that were found, and what the user can do next. */
-import { isWorthAsking, judgeOutage } from '../inbound/urgency/judge.ts';
+import { judgeChat } from '../inbound/urgency/judge.ts';
 import { addTo, choicesOf, type DialogueContext, type Move } from './dialogue.ts';
 import type { ChatState, Citation } from './rules.ts';
-
-/** A faint sign of an outage is no reason to ask, but a real one must still be a single choice away from its page. */
-const mayBeOutage = (question: string): boolean =>
-  judgeOutage(question) === 'unsure' && !isWorthAsking(question);
 
 export const withArticles = (
   state: ChatState,
@@ -13,7 +9,8 @@ export const withArticles = (
   { t, hasEmergency }: DialogueContext,
 ): Move => {
   const isQuoted = articles[0]?.excerpt !== undefined;
-  const offersOutage = !hasEmergency && mayBeOutage(state.draft?.text ?? '');
+  // A faint sign is no reason to ask, but a real outage must still be one choice away from its page.
+  const offersOutage = !hasEmergency && judgeChat(state.draft?.text ?? '') === 'faint';
   const unread = articles.filter(({ excerpt }) => excerpt === undefined);
   const choices = [
     ...(isQuoted ? choicesOf(t, 'solved') : []),

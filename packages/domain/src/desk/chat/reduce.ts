@@ -2,7 +2,7 @@
 
 import { shorten } from '../../text/rules.ts';
 import { asksForStatus, isCourtesy, ticketNumbersIn } from '../inbound/read-text.ts';
-import { isWorthAsking, judgeOutage, mentionsTrouble } from '../inbound/urgency/judge.ts';
+import { judgeChat, mentionsTrouble } from '../inbound/urgency/judge.ts';
 import { type MessageAttachment, maxAttachments } from '../ticket/message/rules.ts';
 import { withArticles } from './articles.ts';
 import { commandIn, isDissatisfied, isGreeting, positionIn, yesOrNo } from './commands.ts';
@@ -214,7 +214,7 @@ const read = (state: ChatState, input: ChatInput, context: DialogueContext): Mov
     const choices = state.choices.filter(({ id }) => id !== 'solved');
     return say({ ...state, draft: extended(state.draft, text), choices }, context.t('notHelped'));
   }
-  const verdict = isOnlyImpact ? 'none' : judgeOutage(text);
+  const verdict = isOnlyImpact ? 'none' : judgeChat(text);
   if (verdict === 'outage') {
     if (context.hasEmergency)
       return step === 'person'
@@ -239,7 +239,7 @@ const read = (state: ChatState, input: ChatInput, context: DialogueContext): Mov
   if (command) return choose(state, command, context);
   // A draft ends with the question about its impact anyway.
   const mayAsk = step === 'idle' && files.length === 0 && !context.hasEmergency;
-  if (mayAsk && verdict === 'unsure' && isWorthAsking(text)) return askIfDown(state, text, context);
+  if (mayAsk && verdict === 'unsure') return askIfDown(state, text, context);
   return (isDrafting(state) ? continueDraft : readIdle)(state, text, files, context);
 };
 

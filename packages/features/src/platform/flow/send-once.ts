@@ -9,15 +9,17 @@ const mayBeStalled = (e: unknown): boolean =>
   (['flow.unavailable', 'flow.notStarted', 'ticket.archived'].includes(e.code) ||
     ['state.over', 'state.closed'].includes(e.details.errors?.[0]?.code ?? ''));
 
-type Send = <T>(
-  store: CommandStore,
+/**
+ * Sends a command, unless the store has its result already. Omit `commandId` for a command that is known to be new.
+ * The watchdog examines a workflow that does not take it.
+ */
+export const sendOnce = async <T>(
+  { appliedCommands, watchdog }: CommandStore,
   workflowId: string,
-  commandId: string,
+  commandId: string | undefined,
   send: () => Promise<T>,
-) => Promise<T | undefined>;
-
-/** The watchdog examines a workflow that does not take the command. */
-export const sendWatched: Send = async ({ watchdog }, workflowId, _commandId, send) => {
+): Promise<T | undefined> => {
+  if (commandId !== undefined && (await appliedCommands.has(workflowId, commandId))) return undefined;
   try {
     return await send();
   } catch (e) {
@@ -25,9 +27,3 @@ export const sendWatched: Send = async ({ watchdog }, workflowId, _commandId, se
     throw e;
   }
 };
-
-/** The same, unless the store already has the command's result. */
-export const sendOnce: Send = async (store, workflowId, commandId, send) =>
-  (await store.appliedCommands.has(workflowId, commandId))
-    ? undefined
-    : sendWatched(store, workflowId, commandId, send);

@@ -44,9 +44,9 @@ const readPassages = (plain: string): { clauses: Clause[]; likelihood: number; i
   };
 };
 
-export const judgeOutage = (text: string): OutageVerdict => {
-  const plain = plainText(text);
-  const { clauses, likelihood, isLong } = readPassages(plain);
+type Passages = ReturnType<typeof readPassages>;
+
+const verdictOn = (plain: string, { clauses, likelihood, isLong }: Passages): OutageVerdict => {
   const stated = verdictOf(clauses);
   const isOnlySupposed = clauses.some((clause) => clause.has('supposed')) && !clauses.some(isTrouble);
   // Another passage may say that it is over.
@@ -56,20 +56,30 @@ export const judgeOutage = (text: string): OutageVerdict => {
   return likelihood >= (isLong || isOnlySupposed ? weakUnsureFrom : unsureFrom) ? 'unsure' : 'none';
 };
 
+export const judgeOutage = (text: string): OutageVerdict => {
+  const plain = plainText(text);
+  return verdictOn(plain, readPassages(plain));
+};
+
 const outageRoles: readonly Role[] = ['system', 'everyone', 'crash', 'halt', 'noAccess'];
 /** In letters. So short a remark about the system names nothing that an article could answer. */
 const vagueLength = 36;
 const worthAskingFrom = { withOutageWords: 0.2, without: 0.75 };
 
-/** Whether a doubtful message has enough signs of an outage to ask its writer before anything else. */
-export const isWorthAsking = (text: string): boolean => {
-  const plain = plainText(text);
-  const { clauses, likelihood } = readPassages(plain);
+const isWorthAsking = (plain: string, { clauses, likelihood }: Passages): boolean => {
   if (verdictOf(clauses) === 'outage' || saysSystemIsDown(plain)) return true;
   const has = (role: Role): boolean => clauses.some((clause) => clause.has(role));
   if (has('system') && !has('part') && lengthOf(plain) <= vagueLength) return true;
   const hasOutageWords = outageRoles.some(has) && (has('everyone') || !has('limited'));
   return likelihood >= worthAskingFrom[hasOutageWords ? 'withOutageWords' : 'without'];
+};
+
+/** As `judgeOutage`, but a doubtful message with too few signs of an outage to ask its writer at once is `faint`. */
+export const judgeChat = (text: string): OutageVerdict | 'faint' => {
+  const plain = plainText(text);
+  const passages = readPassages(plain);
+  const verdict = verdictOn(plain, passages);
+  return verdict === 'unsure' && !isWorthAsking(plain, passages) ? 'faint' : verdict;
 };
 
 const goesOn = /还是|仍|依[然旧]|又不|\b(?:still|again)\b/;

@@ -11,17 +11,15 @@ import type { Store } from '../../../store.ts';
 /** The share of a question that an article must contain if its title has none of it. */
 const minCoverage = 0.3;
 
-/** Search nearly always finds something, so a result is not enough. */
+/** Search nearly always finds something, so having `best` results is not enough. */
 export const isGap = async (
   { search }: Pick<Store, 'search'>,
   scope: Scope,
   question: string,
+  best: readonly { title: string }[],
 ): Promise<boolean> => {
   const q = simplify(question);
-  const [synonyms, best] = await Promise.all([
-    search.synonyms(scope.tenant),
-    search.query(scope, { q, kind: 'article', limit: 3 }),
-  ]);
+  const synonyms = await search.synonyms(scope.tenant);
   const words = withAlternatives(clausesOf(q), synonymsIn(q, synonyms)).filter(
     ({ weight }) => weight > commonWeight,
   );

@@ -126,11 +126,9 @@ export const act = async (
   switch (action.kind) {
     case 'search': {
       const scope = scopeOf(chat);
-      const [articles, isMissing] = await Promise.all([
-        findAnswer(deps.store, scope, action.question),
-        isGap(deps.store, scope, action.question),
-      ]);
-      if (isMissing) await deps.store.searchMisses.record(scope, action.question);
+      const articles = await findAnswer(deps.store, scope, action.question);
+      if (await isGap(deps.store, scope, action.question, articles))
+        await deps.store.searchMisses.record(scope, action.question);
       return { kind: 'articles', articles };
     }
     case 'locate':

@@ -13,7 +13,7 @@ import { DivergedEvents, MissingEvents } from '@perennial/store/platform/flow/co
 import { commandTicket, commandTimeoutMs, flushTicket } from '@perennial/temporal/command-ticket';
 import type { Temporal } from '@perennial/temporal/connect';
 import type { StoredTicket } from '../../../deps.ts';
-import { type CommandStore, sendOnce, sendWatched } from '../../../platform/flow/send-once.ts';
+import { type CommandStore, sendOnce } from '../../../platform/flow/send-once.ts';
 import type { Store } from '../../../store.ts';
 
 export const ticketCommander =
@@ -27,7 +27,7 @@ export const ticketCommander =
     envelope: AnyEnvelope,
     { tenant, seq: storedSeq, updatedAt: storedAt, isNewCommand }: StoredTicket,
   ): Promise<(CommandResult & { record?: TicketRecord }) | undefined> =>
-    (isNewCommand ? sendWatched : sendOnce)(store, workflowId, envelope.id, async () => {
+    sendOnce(store, workflowId, isNewCommand ? undefined : envelope.id, async () => {
       const { tickets, starts, watchdog } = store;
       const until = Date.now() + timeoutMs;
       // If this process fails from here on, the relay has the workflow store the result.
