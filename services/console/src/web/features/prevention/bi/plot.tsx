@@ -68,6 +68,7 @@ export const Plot = ({ figure, kind, onPick }: ChartProps & { kind: 'line' | 'co
   const bar = Math.min(34, step * 0.64);
   const tip = groups[active ?? -1];
   const isRight = (active ?? 0) >= groups.length / 2;
+  const tipInset = (isRight ? width - x(active ?? 0) : x(active ?? 0)) + 12;
   return (
     <div ref={ref} className={classes.plot} style={{ height }}>
       <svg width="100%" height={height} aria-hidden="true">
@@ -155,7 +156,7 @@ export const Plot = ({ figure, kind, onPick }: ChartProps & { kind: 'line' | 'co
         <div
           aria-hidden
           className={classes.tip}
-          style={isRight ? { right: width - x(active ?? 0) + 12 } : { left: x(active ?? 0) + 12 }}
+          style={{ [isRight ? 'right' : 'left']: tipInset, maxWidth: Math.min(220, width - tipInset) }}
         >
           {labelOf(tip.label)} <b>{tip.value === null ? r('state.noData') : valueText(r, unit, tip.value)}</b>
           {(isSpark || tip.value === null ? [] : (['numerator', 'denominator'] as const)).map((part) => (
