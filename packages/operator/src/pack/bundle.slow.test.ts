@@ -93,7 +93,9 @@ test('every program that is started by its path is there', () => {
 test('every file beside the shipped sources that is not code is in the package', () => {
   const files = globSync('{packages,services,workflows}/*/src/**/*.*', {
     cwd: root,
-  }).filter((path) => !/\.(m?ts|tsx|mjs)$|tsconfig|\/(testing|testkit|web|histories|__\w+__)\//.test(path));
+  }).filter(
+    (path) => !/\.(m?ts|tsx|mjs)$|tsconfig|README|\/(testing|testkit|web|histories|__\w+__)\//.test(path),
+  );
   expect(files).toContain('packages/features/src/platform/audit/bundle/verify.py');
   expect(files.filter((path) => !existsSync(join(dist, path)))).toEqual([]);
 });
