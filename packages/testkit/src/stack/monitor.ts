@@ -114,7 +114,7 @@ export const exemptFields: { readonly [name in Collection]?: { fields: readonly 
   sealKeys: { fields: ['signedSize'], why: 'a lock against signing during a rotation' },
   events: { fields: ['unindexed'], why: 'whether the search index has the event' },
   agents: { fields: ['seenAt', 'platform'], why: 'as sessions' },
-  sessions: { fields: ['seenAt'], why: 'when somebody was last there decides nothing that is recorded' },
+  sessions: { fields: ['seenAt', 'idleMs'], why: 'the last activity, and a copy of the audited setting' },
   tickets: {
     fields: ['position', 'promises', ...completed],
     why: 'where live boards go on reading, set again right after the commit; and what follows from the clocks or the timeline',

@@ -171,7 +171,7 @@ test('the list of causes is complete', () => {
   const openers = globSync('**/*.ts', { cwd: root }).filter(
     (file) => !file.endsWith('.test.ts') && /\bopenFinding\(/.test(readFileSync(join(root, file), 'utf8')),
   );
-  expect(openers.sort()).toEqual(Object.keys(causes));
+  expect(openers.sort()).toEqual(Object.keys(causes).sort());
 });
 
 test.each(Object.keys(causes))('the ticket of %s is mailed once', async (file) => {
