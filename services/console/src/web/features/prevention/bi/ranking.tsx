@@ -31,10 +31,18 @@ export const Bars = ({ figure, onPick }: ChartProps) => {
       ...shown.map(({ value }) => value ?? 0),
     ) || 1;
   const share = (value: number): string => `${(Math.max(0, value) / max) * 100}%`;
+  // One width for all values, so that the bars share a scale.
+  const valueWidth = Math.max(...shown.map(({ value }) => valueText(r, unit, value).length));
+  const gridTemplateColumns = `minmax(0, 30%) minmax(0, 1fr) max(4.2rem, ${valueWidth}ch)`;
   return (
     <div>
       {shown.map(({ label, value }) => (
-        <UnstyledButton key={label} className={classes.bar} onClick={() => onPick(label)}>
+        <UnstyledButton
+          key={label}
+          className={classes.bar}
+          style={{ gridTemplateColumns }}
+          onClick={() => onPick(label)}
+        >
           <Text span inherit style={{ overflowWrap: 'anywhere' }} translate="no">
             {labelOf(label)}
           </Text>
