@@ -3,7 +3,7 @@ import type { UpgradeRecord } from '@perennial/domain/delivery/upgrade/run/rules
 import { holdingsOfRun, type Meter } from '../../contracts/entitlement/meter.ts';
 import type { Collections } from '../../core/collections.ts';
 import type { Session } from '../../core/transaction.ts';
-import { releaseKey as releaseKey } from '../release/repository.ts';
+import { releaseKey } from '../release/repository.ts';
 
 export const workOf = async (
   rows: Collections,
