@@ -181,8 +181,9 @@ test.each(table)(
     const { code, err } = await perennial('ticket', step, 'T-1001', ...options);
     expect(err).toBe('');
     expect(code).toBe(0);
-    const [seen, ...more] = api.seen.filter(({ method }) => method !== 'GET');
-    expect(more).toEqual([]);
+    // `approve` first reads whether the fix needs signatures.
+    expect(api.seen).toHaveLength(name === 'approve' ? 2 : 1);
+    const seen = api.seen.at(-1);
     expect(`${seen?.method} ${seen?.path}`).toBe(`POST /v1/tickets/T-1001/${name}`);
     expect(JSON.parse(seen?.body ?? '')).toEqual(body);
     expect(seen?.headers).toMatchObject({

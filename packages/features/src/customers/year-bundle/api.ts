@@ -22,7 +22,7 @@ import { type Proof, proofsIn, proofsOf } from './api/proofs.ts';
 import { relatedOf } from './api/related.ts';
 
 const query = z.strictObject({ lang: z.enum(locales).default('zh-CN') });
-const sealing = { retries: 40, minTimeout: 250, factor: 1, maxRetryTime: 10_000 };
+const sealing = { retries: 39, minTimeout: 250, factor: 1 };
 
 /** Waits until a signed checkpoint covers the export's own event. */
 const sealedLog = async (
@@ -32,12 +32,16 @@ const sealedLog = async (
   hash: string,
 ): Promise<{ source: BundleSource; anchor: Proof }> => {
   const { store, scope } = of;
-  return retry(async () => {
-    const anchor = (await proofsIn(of, stream)).find(({ event }) => event.includes(hash));
-    const source = anchor && (await storedSource(store.seals, scope.tenant, key));
-    if (anchor && source && anchor.leaf < source.size) return { source, anchor };
-    throw new DomainError('store.unavailable', msg('bundle.notSealed'));
-  }, sealing);
+  const notSealed = new DomainError('store.unavailable', msg('bundle.notSealed'));
+  return retry(
+    async () => {
+      const anchor = (await proofsIn(of, stream)).find(({ event }) => event.includes(hash));
+      const source = anchor && (await storedSource(store.seals, scope.tenant, key));
+      if (anchor && source && anchor.leaf < source.size) return { source, anchor };
+      throw notSealed;
+    },
+    { ...sealing, shouldRetry: ({ error }) => error === notSealed },
+  );
 };
 
 export const routes: Routes = (app, deps) => {

@@ -1,5 +1,6 @@
 import type { UpgradeRecord } from '@perennial/domain/delivery/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/delivery/upgrade/site/rules';
+import { iso } from '@perennial/domain/time/iso';
 import { asEvidence, evidenceIn } from '@perennial/messages/message';
 import type { UpgradeRepository } from './repository.ts';
 
@@ -20,7 +21,7 @@ export const acceptedRisks = async (
             finding,
             ...asEvidence(evidenceIn(step)),
             ...accepted,
-            at: new Date(accepted.at).toISOString(),
+            at: iso(accepted.at),
           }
         : [],
     ),

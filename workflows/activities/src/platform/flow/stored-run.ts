@@ -8,12 +8,14 @@ import retry from 'p-retry';
 export const storedRun = <Run extends { approvals: readonly { no: string }[] }>(
   approval: string,
   read: () => Promise<Run | undefined>,
-): Promise<Run> =>
-  retry(
+): Promise<Run> => {
+  const notStored = new Error(`Failed to draft approval ${approval}: its run is not stored yet`);
+  return retry(
     async () => {
       const run = await read();
       if (run?.approvals.some(({ no }) => no === approval)) return run;
-      throw new Error(`Failed to draft approval ${approval}: its run is not stored yet`);
+      throw notStored;
     },
-    { maxRetryTime: 5_000, retries: 50, minTimeout: 100, factor: 1 },
+    { retries: 49, minTimeout: 100, factor: 1, shouldRetry: ({ error }) => error === notStored },
   );
+};

@@ -15,13 +15,9 @@ export const attachmentRoute: Routes = (app, { store }) => {
     handle: async (c) => {
       const { record } = await findTicket(store, c.var.scope, c.req.param('no'));
       const sha256 = c.req.param('sha256');
-      if (record.attachments.includes(sha256))
-        return sendAttachment(
-          c,
-          await findAttachment(store, c.var.scope, sha256),
-          record.attachmentNames?.[sha256],
-        );
-      const attached = await store.tickets.attachment(c.var.scope, record.no, sha256);
+      const attached = record.attachments.includes(sha256)
+        ? { name: record.attachmentNames?.[sha256] }
+        : await store.tickets.attachment(c.var.scope, record.no, sha256);
       if (!attached) throw noAttachment();
       return sendAttachment(c, await findAttachment(store, c.var.scope, sha256), attached.name);
     },
