@@ -1,16 +1,29 @@
+import { listedAt } from '@perennial/domain/platform/access/site-contact';
 import { knownContacts, sameAddress } from '@perennial/domain/platform/notice/subscribers';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { everyItem } from '@perennial/store/every-item';
 import { contactRowsOf } from '@perennial/store/platform/notification/contact-rows';
 import { ownersOf } from '@perennial/store/platform/notification/recipients';
 import type { Context } from 'hono';
 import { findHolder, type Holder, type LinkDeps } from '../../../platform/personal-link/holder.ts';
+import type { Store } from '../../../store.ts';
 import { claimsOf, type DocumentRef, isDocumentKind } from './url.ts';
 
 export type DocumentHolder = Holder & { ref: DocumentRef };
 
-/** Undefined unless the link's address is still listed for the customer or one of its sites. */
+/** The other documents are about the whole customer. */
+const siteDocuments = {
+  'health-check': 'healthChecks',
+  'assessment': 'assessments',
+  'change-notice': 'changeNotices',
+} as const;
+
+const isAboutOwnSite = async (store: Store, scope: Scope, { kind, no }: DocumentRef): Promise<boolean> =>
+  (kind === 'health-check' || kind === 'assessment' || kind === 'change-notice') &&
+  (await store[siteDocuments[kind]].get(scope, no)) !== undefined;
+
+/** Undefined unless the link's address is still listed for the customer, or for a site that the document is about. */
 export const documentHolderOf = async (
   deps: LinkDeps,
   c: Context<AppEnv>,
@@ -34,10 +47,14 @@ export const documentHolderOf = async (
   ];
   const holder = rows.customer && (await findHolder(deps, presented, rows.customer, readers));
   if (!holder) return undefined;
+  const isHolder = ({ email }: { email?: string | undefined }): boolean => sameAddress(email, holder.address);
+  if (!knownContacts(rows).some(isHolder)) {
+    const own = sites.filter(({ contacts }) => contacts.some(isHolder)).map(({ id }) => id);
+    const scope = { ...holder.scope, ...listedAt({ sites: own, email: holder.address }) };
+    if (!(await isAboutOwnSite(store, scope, ref))) return undefined;
+  }
   const seesFee =
     feeVisibleTo === 'everybody' ||
-    (await ownersOf(store, vendor, customer)).some(({ contacts }) =>
-      sameAddress(contacts.email, holder.address),
-    );
+    (await ownersOf(store, vendor, customer)).some(({ contacts }) => isHolder(contacts));
   return { ...holder, no, ref, scope: { ...holder.scope, ...(!seesFee && { isFeeHidden: true }) } };
 };

@@ -33,6 +33,24 @@ test('a contact reads a health check, and no other record with its token', async
     expect(await statusOf(link.replace(from, to))).toBe(404);
 });
 
+test('a site’s contact loses a report when they move to another site', async () => {
+  const contacts = [{ name: '赵工', email: 'zhao@acme.example' }];
+  const { site } = await store.healthChecks.get(scopeOf('lead'), 'HC-1001');
+  const own = await store.registers.get(scopeOf('lead'), 'sites', site);
+  await box.put('sites', { ...own, contacts });
+  const link = `${mailed('health-check', 'HC-1001', '/health-checks/HC-1001', contacts[0].email)}?format=html`;
+  expect(await statusOf(link)).toBe(200);
+  await box.put('sites', own);
+  await box.put('sites', {
+    id: 'acme-other',
+    name: 'Other',
+    customer: 'acme',
+    timeZone: own.timeZone,
+    contacts,
+  });
+  expect(await statusOf(link)).toBe(404);
+});
+
 test('a quarterly report opens for those who may see the fee now', async () => {
   const lead = scopeOf('lead');
   const { id: contract } = (await store.contracts.list(lead)).find(({ customer }) => customer === 'acme');
