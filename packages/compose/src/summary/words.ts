@@ -1,7 +1,8 @@
 /** Names, times and costs as summaries word them. */
 
+import { priceOf } from '@perennial/domain/billing/overage/price';
 import { dayMs, hourMs } from '@perennial/domain/contracts/calendar/dates';
-import { type Entitlement, type Metering, priceOf } from '@perennial/domain/contracts/entitlement/rules';
+import type { Entitlement, Metering } from '@perennial/domain/contracts/entitlement/rules';
 import type { ApprovalPolicy } from '@perennial/domain/platform/approval/rules';
 import { runSummaryMessages } from '@perennial/messages/delivery/run-summary';
 import { amountText } from '@perennial/messages/format/money';

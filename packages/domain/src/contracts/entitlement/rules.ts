@@ -106,7 +106,3 @@ export type Refusal = 'entitlement.exhausted' | 'approval.needed';
 export type Outcome =
   | { ok: true; counter: Counter; holding: Holding; billed?: number }
   | { ok: false; refused: Refusal; free: number };
-
-/** The price of units at a rate per hour, day or item, in minor units. A fraction is dropped. */
-export const priceOf = (unit: Entitlement['unit'], units: number, rate = 0): number =>
-  Math.trunc((units * rate) / (unit === 'hours' ? 3_600_000 : 1));

@@ -1,7 +1,7 @@
 /** What the services of the annual fee would have cost by the contract's own rates. */
 
 import { feeFor } from '../../billing/fee/part-of-year.ts';
-import { priceOf } from '../entitlement/rules.ts';
+import { priceOf } from '../../billing/overage/price.ts';
 import { isTold } from './is-told.ts';
 import type { DrawFact, QuarterFacts, QuarterlyReport, WorthLine } from './rules.ts';
 

@@ -1,5 +1,5 @@
 /** A holding keeps its earlier states, so that a report reads it as it was at the end of its period. */
-import { priceOf } from '@perennial/domain/contracts/entitlement/rules';
+import { priceOf } from '@perennial/domain/billing/overage/price';
 import { canonicalize } from '../../core/canonicalize.ts';
 import type { Collections } from '../../core/collections.ts';
 import type { HoldingRow, HoldingState } from './holding-row.ts';

@@ -5,7 +5,6 @@ import { businessHours, type CalendarLookup } from '@perennial/domain/contracts/
 import { currencyOf } from '@perennial/domain/contracts/contract/currency';
 import { periodAt } from '@perennial/domain/contracts/contract/periods';
 import type { Contract } from '@perennial/domain/contracts/contract/rules';
-import { billableMs } from '@perennial/domain/contracts/entitlement/billable';
 import { daysOfHours, daysWorked } from '@perennial/domain/contracts/entitlement/days';
 import { openCounter, perOfClause } from '@perennial/domain/contracts/entitlement/open-counter';
 import type {
@@ -15,6 +14,7 @@ import type {
   ServiceKey,
 } from '@perennial/domain/contracts/entitlement/rules';
 import { ticketWork, type Work } from '@perennial/domain/contracts/entitlement/service-of';
+import { billableMs } from '@perennial/domain/contracts/entitlement/weighted-time';
 import type { Hours } from '@perennial/domain/contracts/sla/policy/rules';
 import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import type { HoldingRow, OrderedWork } from './holding-row.ts';

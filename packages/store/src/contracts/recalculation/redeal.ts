@@ -1,8 +1,10 @@
 /** Deals the allowances of changed periods out again, in the order in which the work was opened. Pure. */
+
+import { priceOf } from '@perennial/domain/billing/overage/price';
 import type { Contract } from '@perennial/domain/contracts/contract/rules';
 import { openHolding } from '@perennial/domain/contracts/entitlement/open-counter';
 import { reserve } from '@perennial/domain/contracts/entitlement/reserve';
-import { type Counter, type Grant, priceOf } from '@perennial/domain/contracts/entitlement/rules';
+import type { Counter, Grant } from '@perennial/domain/contracts/entitlement/rules';
 import { settle } from '@perennial/domain/contracts/entitlement/settle';
 import { asFarAs } from '../entitlement/as-far-as.ts';
 import { type HoldingRow, openingPrefix } from '../entitlement/holding-row.ts';

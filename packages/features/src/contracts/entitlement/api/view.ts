@@ -1,5 +1,5 @@
+import { priceOf } from '@perennial/domain/billing/overage/price';
 import { isoIn } from '@perennial/domain/contracts/calendar/iso';
-import { priceOf } from '@perennial/domain/contracts/entitlement/rules';
 import { may } from '@perennial/domain/platform/access/policy';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { EntitlementUse, TicketEntitlement } from '@perennial/store/contracts/entitlement/port';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { billableMs, type SlotHours, stretchesOfWork, type Weights } from './billable.ts';
+import { billableMs, type SlotHours, stretchesOfWork, type Weights } from './weighted-time.ts';
 
 const minute = 60_000;
 const quarter = 15 * minute;

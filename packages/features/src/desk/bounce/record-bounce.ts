@@ -6,9 +6,9 @@ import { DomainError } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { everyItem } from '@perennial/store/every-item';
 import type { Delivery } from '@perennial/store/platform/notification/port';
-import type { UseCaseDeps } from '../../../deps.ts';
-import { giveCommand } from '../../ticket/actions/give-command.ts';
-import { vendorScope } from './deps.ts';
+import type { UseCaseDeps } from '../../deps.ts';
+import { vendorScope } from '../inbound/actions/deps.ts';
+import { giveCommand } from '../ticket/actions/give-command.ts';
 
 /** The events with words for the customer. After the ticket is closed, a lost receipt or question no longer matters. */
 const answers: readonly Delivery['event'][] = ['update-posted', 'resolved'];
