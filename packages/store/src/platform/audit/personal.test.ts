@@ -9,3 +9,20 @@ test("a ticket's links and tags are sealed, so that a customer's export names no
   ];
   expect(JSON.stringify(changes.map((change) => sealChange(change, [])))).not.toMatch(/T-2001|bohai/);
 });
+
+test('a credential typed into a probe’s header reaches neither the event nor the values beside it', () => {
+  const headers = {
+    'Authorization': 'Bearer tok3n',
+    'X-Api-Key': 'tok3n',
+    'X-Token': 'secret:ERP',
+    'Accept': 'text/html',
+  };
+  const kept = [];
+  const changes = [
+    { path: '/probe', old: null, new: { how: 'http', headers } },
+    { path: '/checks', old: [{ headers }], new: null },
+    { path: '/probe/headers/Cookie', old: 'sid=tok3n', new: null },
+  ].map((change) => sealChange(change, kept));
+  expect(JSON.stringify([changes, kept])).not.toContain('tok3n');
+  expect(changes[0].new.headers).toMatchObject({ 'X-Token': 'secret:ERP', 'Accept': 'text/html' });
+});

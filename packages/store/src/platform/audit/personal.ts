@@ -35,20 +35,28 @@ export const commitTo = (text: string, kept: PersonalValue[]): Commitment => {
   return { commit };
 };
 
-const sealValue = (value: JsonValue, kept: PersonalValue[], key: string): JsonValue => {
-  if (typeof value === 'string')
+/** A probe's header that carries a credential as typed, and not by a secret's name. */
+const isCredential = (value: string, key: string, parent: string): boolean =>
+  parent === 'headers' &&
+  /auth|cookie|key|pass|secret|token/i.test(key) &&
+  !/^(secret|env):|\$\{(secret|env):/.test(value);
+
+const sealValue = (value: JsonValue, kept: PersonalValue[], key: string, parent: string): JsonValue => {
+  if (typeof value === 'string') {
+    if (isCredential(value, key, parent)) return '(hidden)';
     return plain.test(value) && !namesPerson.has(key) ? value : commitTo(value, kept);
-  if (Array.isArray(value)) return value.map((v) => sealValue(v, kept, key));
+  }
+  if (Array.isArray(value)) return value.map((v) => sealValue(v, kept, key, parent));
   if (value !== null && typeof value === 'object')
-    return Object.fromEntries(Object.entries(value).map(([k, v]) => [k, sealValue(v, kept, k)]));
+    return Object.fromEntries(Object.entries(value).map(([k, v]) => [k, sealValue(v, kept, k, key)]));
   return value;
 };
 
 export const sealChange = (change: Change, kept: PersonalValue[]): Change => {
-  const key = change.path.split('/').at(-1) ?? '';
+  const [key = '', parent = ''] = change.path.split('/').toReversed();
   return {
     path: change.path,
-    old: sealValue(change.old, kept, key),
-    new: sealValue(change.new, kept, key),
+    old: sealValue(change.old, kept, key, parent),
+    new: sealValue(change.new, kept, key, parent),
   };
 };
