@@ -36,18 +36,12 @@ test('a contact reads a health check, and no other record with its token', async
 test('a site’s contact loses a report when they move to another site', async () => {
   const contacts = [{ name: '赵工', email: 'zhao@acme.example' }];
   const { site } = await store.healthChecks.get(scopeOf('lead'), 'HC-1001');
-  const own = await store.registers.get(scopeOf('lead'), 'sites', site);
+  const own = { id: site, name: 'Plant', customer: 'acme', timeZone: 'Asia/Shanghai' };
   await box.put('sites', { ...own, contacts });
   const link = `${mailed('health-check', 'HC-1001', '/health-checks/HC-1001', contacts[0].email)}?format=html`;
   expect(await statusOf(link)).toBe(200);
   await box.put('sites', own);
-  await box.put('sites', {
-    id: 'acme-other',
-    name: 'Other',
-    customer: 'acme',
-    timeZone: own.timeZone,
-    contacts,
-  });
+  await box.put('sites', { ...own, id: 'acme-other', contacts });
   expect(await statusOf(link)).toBe(404);
 });
 
