@@ -1,29 +1,17 @@
 import { listedAt } from '@perennial/domain/platform/access/site-contact';
 import { knownContacts, sameAddress } from '@perennial/domain/platform/notice/subscribers';
-import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { everyItem } from '@perennial/store/every-item';
 import { contactRowsOf } from '@perennial/store/platform/notification/contact-rows';
 import { ownersOf } from '@perennial/store/platform/notification/recipients';
 import type { Context } from 'hono';
 import { findHolder, type Holder, type LinkDeps } from '../../../platform/personal-link/holder.ts';
-import type { Store } from '../../../store.ts';
 import { claimsOf, type DocumentRef, isDocumentKind } from './url.ts';
 
 export type DocumentHolder = Holder & { ref: DocumentRef };
 
-/** The other documents are about the whole customer. */
-const siteDocuments = {
-  'health-check': 'healthChecks',
-  'assessment': 'assessments',
-  'change-notice': 'changeNotices',
-} as const;
-
-const isAboutOwnSite = async (store: Store, scope: Scope, { kind, no }: DocumentRef): Promise<boolean> =>
-  (kind === 'health-check' || kind === 'assessment' || kind === 'change-notice') &&
-  (await store[siteDocuments[kind]].get(scope, no)) !== undefined;
-
-/** Undefined unless the link's address is still listed for the customer, or for a site that the document is about. */
+/** Undefined unless the link's address is still listed for the customer, or for a site of its change notice. */
 export const documentHolderOf = async (
   deps: LinkDeps,
   c: Context<AppEnv>,
@@ -51,7 +39,8 @@ export const documentHolderOf = async (
   if (!knownContacts(rows).some(isHolder)) {
     const own = sites.filter(({ contacts }) => contacts.some(isHolder)).map(({ id }) => id);
     const scope = { ...holder.scope, ...listedAt({ sites: own, email: holder.address }) };
-    if (!(await isAboutOwnSite(store, scope, ref))) return undefined;
+    // Reports are mailed only to the customer's own contacts.
+    if (kind !== 'change-notice' || !(await store.changeNotices.get(scope, no))) return undefined;
   }
   const seesFee =
     feeVisibleTo === 'everybody' ||

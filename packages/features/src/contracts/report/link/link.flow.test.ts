@@ -1,4 +1,5 @@
 import { askForReview } from '@perennial/activities/contracts/quarterly-report/ask-for-review';
+import { aNotice } from '@perennial/domain/contracts/change-notice/testing/a-notice';
 import { afterAll, expect, test } from 'vitest';
 import { openInbox } from '../../../desk/inbound/api/testing/inbox.ts';
 import { seed } from '../../../prevention/health-check/testing/access-cases.ts';
@@ -33,15 +34,19 @@ test('a contact reads a health check, and no other record with its token', async
     expect(await statusOf(link.replace(from, to))).toBe(404);
 });
 
-test('a site’s contact loses a report when they move to another site', async () => {
-  const contacts = [{ name: '赵工', email: 'zhao@acme.example' }];
-  const { site } = await store.healthChecks.get(scopeOf('lead'), 'HC-1001');
-  const own = { id: site, name: 'Plant', customer: 'acme', timeZone: 'Asia/Shanghai' };
-  await box.put('sites', { ...own, contacts });
-  const link = `${mailed('health-check', 'HC-1001', '/health-checks/HC-1001', contacts[0].email)}?format=html`;
+test('a site’s contact opens no report, and a notice only while its site lists them', async () => {
+  const email = 'zhao@acme.example';
+  const site = { id: 'acme-only', name: 'Plant', customer: 'acme', timeZone: 'Asia/Shanghai' };
+  const contacts = [{ name: '赵工', email }];
+  await box.put('sites', { ...site, contacts });
+  expect(await statusOf(mailed('health-check', 'HC-1001', '/health-checks/HC-1001', email))).toBe(404);
+  const { no } = await store.changeNotices.give(
+    scopeOf('lead'),
+    aNotice({ sentAt: clock.now, sites: [site.id] }),
+  );
+  const link = mailed('change-notice', no, '/changes?tab=notices', email);
   expect(await statusOf(link)).toBe(200);
-  await box.put('sites', own);
-  await box.put('sites', { ...own, id: 'acme-other', contacts });
+  await box.put('sites', site, { ...site, id: 'acme-other', name: 'Other', contacts });
   expect(await statusOf(link)).toBe(404);
 });
 
