@@ -37,7 +37,7 @@ export const documentHolderOf = async (
   if (!holder) return undefined;
   const isHolder = ({ email }: { email?: string | undefined }): boolean => sameAddress(email, holder.address);
   if (!knownContacts(rows).some(isHolder)) {
-    const own = sites.filter(({ contacts }) => contacts.some(isHolder)).map(({ id }) => id);
+    const own = sites.filter(({ contacts = [] }) => contacts.some(isHolder)).map(({ id }) => id);
     const scope = { ...holder.scope, ...listedAt({ sites: own, email: holder.address }) };
     // Reports are mailed only to the customer's own contacts.
     if (kind !== 'change-notice' || !(await store.changeNotices.get(scope, no))) return undefined;

@@ -236,3 +236,19 @@ test('a site is guessed among those that have a contract', async () => {
   );
   expect(await mailed('打印不出来')).toMatchObject({ site: 'cd', sources: { site: 'unknown' } });
 });
+
+test('the link offers a site’s contact only the sites that list them', async () => {
+  const email = 'plant@acme.example';
+  const own = ['east', 'west'].map((id) => ({
+    id,
+    customer: 'acme',
+    name: `${id} plant`,
+    contacts: [{ name: '赵工', email }],
+  }));
+  await box.put('sites', ...own);
+  const ticket = await mailed('标签是空白的', '', { from: { address: email, verified: true } });
+  const page = await (await click(ticket, '')).text();
+  expect(page).toContain('west plant');
+  expect(page).not.toContain('康泰');
+  expect((await click(ticket, 'site=cd')).status).toBe(422);
+});

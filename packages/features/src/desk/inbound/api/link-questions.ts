@@ -1,9 +1,11 @@
 /** The questions on the page behind an acknowledgement's link, and the requester's answers to them. */
+
 import { randomUUID } from 'node:crypto';
 import type { Correction } from '@perennial/domain/desk/ticket/commands/rules';
 import { impactAnswers, isOpenToRequester, sourceOf } from '@perennial/domain/desk/ticket/context/rules';
 import { takesOutageConfirmation } from '@perennial/domain/desk/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
+import { listedAt, readsAnySite } from '@perennial/domain/platform/access/site-contact';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Markup } from '@perennial/feature-kit/http/link-page';
 import { contextMessages } from '@perennial/messages/desk/ticket-context';
@@ -27,7 +29,12 @@ export const answersFor = async (
   ticket: TicketRecord,
   locale: Locale,
 ): Promise<Answer[]> => {
-  const { sites, modulesAt } = await choicesOf(store, scope, ticket.customer);
+  const [{ sites: allSites, modulesAt }, { senders }] = await Promise.all([
+    choicesOf(store, scope, ticket.customer),
+    store.senders.find(scope.tenant, 'email', ticket.requester.email ?? ''),
+  ]);
+  const reader = listedAt(senders.find(({ customer }) => customer === ticket.customer) ?? {});
+  const sites = allSites.filter(({ id }) => readsAnySite(reader, [id]));
   const t = contextMessages(locale);
   const all: Answer[] = [
     ...sites.map(({ id, name }): Answer => ({ field: 'site', value: id, label: name, body: { site: id } })),
