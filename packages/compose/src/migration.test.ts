@@ -1,8 +1,10 @@
 import type { MigrationEvent, MigrationRecord } from '@perennial/domain/delivery/migration/run/rules';
+import { msg } from '@perennial/messages/message';
+import { toField } from '@perennial/messages/plain';
 import { expect, test } from 'vitest';
 import { migrationText } from './migration.ts';
 
-const record = { no: 'M-7', title: 'Acme to 9.0', phase: 'load' } as MigrationRecord;
+const record = { no: 'M-7', title: 'Acme to 9.0', phase: 'load', blockers: [] } as MigrationRecord;
 const event = (over: Partial<MigrationEvent>): MigrationEvent => ({
   seq: 1,
   kind: 'blocked',
@@ -49,4 +51,15 @@ test('findings that arrive together are listed in one mail, which links to the r
   const [first, ...more] = Array.from({ length: 12 }, (_, i) => event({ reason: `finding ${i}` }));
   const { text } = migrationText(first, record, 'en', { more, consoleUrl: 'https://desk.example' });
   expect(text).toMatch(/finding 0\n.*finding 9\n.*2.*\nhttps:\/\/desk.example\/migrations\/M-7$/s);
+});
+
+test('a long reason is mailed whole, in the reader’s language', () => {
+  const list = Array.from({ length: 11 }, (_, i) => `${'table'.repeat(8)}_${i}`).join(', ');
+  const blocker = {
+    step: 'checkReverse',
+    ...toField('reason', msg('reverse.unmigrated', { count: 11, list })),
+  };
+  const blocked = event({ reason: blocker.reason.slice(0, 300) });
+  const { text } = migrationText(blocked, { ...record, blockers: [blocker] }, 'zh-CN');
+  expect(text).toContain(`将留在新系统：${list}`);
 });

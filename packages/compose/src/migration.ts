@@ -8,6 +8,8 @@ import type {
 import { cleanUpText } from '@perennial/messages/delivery/abort';
 import { label } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
+import { fromField } from '@perennial/messages/plain';
+import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
@@ -35,9 +37,14 @@ const hasText = (kind: string): kind is keyof typeof codes => Object.hasOwn(code
 
 const withCause: readonly MigrationEventKind[] = ['blocked', 'table-parked', 'back-out'];
 
-const causeOf = ({ data, reason }: MigrationEvent, locale: Locale): string => {
+/** An event's reason is cut short, and has no code to translate it by. Its blocker has both. */
+const causeOf = ({ data, reason }: MigrationEvent, { blockers }: MigrationRecord, locale: Locale): string => {
   const why = typeof data.reason === 'string' ? data.reason : reason;
-  return [data.table, why ? storedIn(locale, why) : data.step].filter(Boolean).join(' · ');
+  const blocker = why
+    ? blockers.find((one) => one.table === data.table && one.reason.startsWith(why))
+    : undefined;
+  const cause = blocker ? findingIn(locale, fromField('reason', blocker)) : why && storedIn(locale, why);
+  return [data.table, cause || data.step].filter(Boolean).join(' · ');
 };
 
 const maxCauses = 10;
@@ -56,7 +63,7 @@ export const migrationText = (
     limitMb: `${data.limitMb}`,
   };
   const t = mailMessages(locale);
-  const causes = withCause.includes(kind) ? [event, ...more].map((one) => causeOf(one, locale)) : [];
+  const causes = withCause.includes(kind) ? [event, ...more].map((one) => causeOf(one, record, locale)) : [];
   const news = hasText(kind) && t(codes[kind], facts);
   const body = lines(
     news,

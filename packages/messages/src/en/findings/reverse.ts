@@ -6,7 +6,8 @@ export const reverse = {
   'reverse.unfit.remedy': 'Correct such values in the new system.',
   'reverse.unmigrated':
     'New entries would stay in the new system, because the plan does not migrate these tables or columns ({count}): {list}.',
-  'reverse.unmigrated.remedy': 'Accept this as a risk, and enter what is still needed in the old system.',
+  'reverse.unmigrated.remedy':
+    'Have a lead or QA accept this as a risk, and enter what is still needed in the old system.',
   'reverse.uncaptured':
     'Writes to target table {table} are not captured for reverse replication: its capture trigger is missing or disabled.',
   'reverse.uncaptured.remedy':

@@ -7,7 +7,7 @@ export const reverse = {
     '{table}.{column}（键为 {key}）无法回写旧系统：其值为零日期、超出一天范围的时间，或含有 NUL 字符。',
   'reverse.unfit.remedy': '请在新系统中修正这类值。',
   'reverse.unmigrated': '以下表或列（共 {count} 个）不在迁移范围内，其中新录入的数据将留在新系统：{list}。',
-  'reverse.unmigrated.remedy': '请接受此风险，并在旧系统中补录仍需要的数据。',
+  'reverse.unmigrated.remedy': '请由组长或质量负责人接受此风险，并在旧系统中补录仍需要的数据。',
   'reverse.uncaptured': '目标表 {table} 的写入未被捕获，无法反向复制：其捕获触发器已丢失或被禁用。',
   'reverse.uncaptured.remedy': '请重新启用该触发器。回退时将比对该表并报告遗漏的行。',
   'reverse.files': '无法反向同步到文件。',
