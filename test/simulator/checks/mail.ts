@@ -1,7 +1,7 @@
 /** Each mail goes to its readers, reads well, and has links that work for its recipient. */
 import { routeOf, send } from '../world/client.ts';
 import type { Mail } from '../world/mailbox.ts';
-import { type Person, personWith, ticketIn, type World } from '../world/model.ts';
+import { type Person, personWith, ticketIn, type World, withSuccessors } from '../world/model.ts';
 import { checkReaders, inTransitMs } from './readers.ts';
 import { kindOfMail, wordingFaults } from './wording.ts';
 
@@ -11,7 +11,9 @@ const isPersonal = (link: string): boolean => new URL(link).pathname.startsWith(
 const isOfMisfiled = ({ vendor, customer }: Person, link: string): boolean => {
   const ticket = vendor.tickets.get(/\/(T-\d+)\./.exec(link)?.[1] ?? '');
   return (
-    ticket?.refiledAt !== undefined && ticket.customer === customer && ticket.successor?.customer !== customer
+    ticket?.refiledAt !== undefined &&
+    ticket.customer === customer &&
+    withSuccessors(ticket).some((one) => one.customer !== customer)
   );
 };
 
