@@ -35,7 +35,10 @@ test.each([
         isOver = true;
       });
       const [after] = await Promise.all([ended, killing()]);
-      if (after.outcome) await product.prove(run.no, false);
+      if (after.outcome)
+        expect(await product.prove(run.no, false).catch((error) => error.stdout)).toContain(
+          'in service again',
+        );
       return after;
     };
     const settings = { MIGRATION_HEARTBEAT_MS: '5000' };
