@@ -86,8 +86,14 @@ export const startProduct = async (connections: Record<string, string>) => {
   return {
     until,
     /** The agent of the site, with the site's id, calling the console as it does in production. */
-    startAgent: (databases: string[]) =>
-      runAgent(people.lead, 'acme-suzhou', dir, { databases, url: ready.console }),
+    /** Resolves when the agent has called in. */
+    startAgent: async (databases: string[]) => {
+      const agent = await runAgent(people.lead, 'acme-suzhou', dir, { databases, url: ready.console });
+      const hasCalled = async () =>
+        (await aside.store.agents.list(scope)).some(({ id, seenAt }) => id === 'acme-suzhou' && seenAt);
+      while (!(await hasCalled())) await sleep(100);
+      return agent;
+    },
     /** `migrate init` and `migrate validate`; rejects where the draft has an error. */
     draftAndValidate: async (source: string, target: string): Promise<void> => {
       await perennial(...initArgs(source, target), '--out', 'plan.yaml', '--replace');
