@@ -43,12 +43,13 @@ const releases = [
 test.for(releases)(
   'this build finishes the work of store format $format',
   { timeout: 1_200_000 },
-  async ({ commit, retainedDays, erp, site }) => {
+  async ({ format, commit, retainedDays, erp, site }) => {
     const old = await buildOf(commit);
     const [dir, portBase] = [join(old, 'data'), await randomBase()];
     let settings: Record<string, string> = {};
     let stopOld = async (): Promise<void> => {};
     await runScenario({
+      hasVersion1Plan: format < 7,
       plans: {
         demoPlan: (await import(join(old, erp, 'src/demo/plan.ts'))).demoPlan,
         planFor: (await import(join(old, site, 'src/demo/plan-for.ts'))).planFor,

@@ -26,6 +26,7 @@ type Scenario = {
   plans: { demoPlan: typeof demoPlan; planFor: typeof planFor };
   /** Starts the old build with the demo's people and these settings. */
   start: (settings: Record<string, string>) => Promise<Ready>;
+  hasVersion1Plan?: boolean;
   /** Replaces the old build, and returns the store's URI. Must release the signers. */
   replace: (front: Front) => Promise<string>;
 };
@@ -53,7 +54,7 @@ const checkTickets = async (uri: string, numbers: string[]): Promise<void> => {
 };
 
 /** Returns the number of the ticket that was open throughout. */
-export const runScenario = async ({ plans, start, replace }: Scenario): Promise<string> => {
+export const runScenario = async ({ plans, start, replace, hasVersion1Plan }: Scenario): Promise<string> => {
   const closing: (() => Promise<unknown>)[] = [];
   let isLoading = true;
   onTestFinished(async () => {
@@ -81,7 +82,21 @@ export const runScenario = async ({ plans, start, replace }: Scenario): Promise<
   );
   const { intake } = ready;
   const front = openFront(intake);
-  const story = { say, until: Date.now() + 15 * 60_000 };
+  // The first release's rehearsal shows no step that can make a safety copy, which a lead must accept.
+  const acceptMissingCopy = async (): Promise<boolean> => {
+    for (const { id } of hasVersion1Plan ? places.slice(1) : []) {
+      const site = `/v1/upgrades/U-1001/sites/${id}`;
+      const { blockers } = await people.lead.call('GET', site, z.any());
+      const finding = blockers.find((one) => /^site\.copy(Method)?$/.test(one.finding))?.finding;
+      if (!finding) continue;
+      await people.lead.call('POST', `${site}/accept`, z.unknown(), { finding, reason: 'saved by hand' });
+      say(`${id}: accepted ${finding}`);
+      await wait(2_000);
+      return true;
+    }
+    return false;
+  };
+  const story = { say, until: Date.now() + 15 * 60_000, unblock: acceptMissingCopy };
 
   const { text, checklist } = await plans.demoPlan('postgres', 0);
   const closed = await liveTicket(intake, key, 'load closed by the old build');
@@ -123,9 +138,16 @@ export const runScenario = async ({ plans, start, replace }: Scenario): Promise<
   });
   const site = `/v1/upgrades/${upgraded.no}/sites/${places[1]?.id}`;
   await people.lead.call('POST', `${site}/rollback`, z.unknown(), { reason: 'too slow' });
+  // A plan of version 1 cannot declare what its steps change, so its rollback is carried out but not verified.
+  const rollback = hasVersion1Plan
+    ? { verdict: 'failed', comparison: { evidence: expect.stringContaining('`mayChange` does not declare') } }
+    : { verdict: 'passed' };
   await expect
-    .poll(() => people.lead.call('GET', site, z.unknown()), { timeout: 180_000, interval: 1_000 })
-    .toMatchObject({ state: 'rolled-back', rollback: { verdict: 'passed' } });
+    .poll(() => acceptMissingCopy().then(() => people.lead.call('GET', site, z.unknown())), {
+      timeout: 180_000,
+      interval: 1_000,
+    })
+    .toMatchObject({ state: 'rolled-back', blockers: [], rollback });
   await checkTickets(uri, numbers);
   expect(await compareWithIdeal(old.url, databases.DEMO_ERP_NEW, legacy)).toMatchObject({
     lost: 0,

@@ -36,6 +36,8 @@ export type Story = {
   until: number;
   /** The engineer takes up a site that waits for somebody, as one does whose step was cut off; else the story ends there. */
   isPatient?: true;
+  /** Called when the run is blocked. Returns whether it has removed a blocker. */
+  unblock?: () => Promise<boolean>;
 };
 export type People = { engineer: Session; lead: Session; qa: Session };
 
@@ -64,7 +66,7 @@ export const follow = async (
   engineer: Session,
   signers: Record<string, Signer>,
   no: string,
-  { say, until, isPatient }: Story,
+  { say, until, isPatient, unblock }: Story,
 ): Promise<string> => {
   const said = new Set<string>();
   const signed = new Set<string>();
@@ -74,6 +76,7 @@ export const follow = async (
     for (const line of linesOf(now)) said.add(line);
     if (now.outcome !== undefined) return now.outcome;
     const waits = stuck(isPatient ? { ...now, atWork: [] } : now);
+    if (waits.length > 0 && (await unblock?.())) continue;
     if (waits.length > 0) throw new Error(`the run is blocked: ${waits.join('; ')}`);
     if (Date.now() > until) throw new Error(`timed out: ${linesOf(now).join('\n')}`);
     for (const { site, blockers } of now.atWork) {
