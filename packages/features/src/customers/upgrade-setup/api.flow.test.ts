@@ -90,6 +90,19 @@ test('a first draft has every site that can take the release, and names the othe
   expect(await refusal('1.1', '?sites=nowhere')).toContain('nowhere');
 });
 
+test('what the change notice quotes is in the customers’ language, or in the author’s if they differ', async () => {
+  const rows = [
+    { id: 'chinese', name: '康达', locale: 'zh-CN' },
+    { id: 'english', name: 'Brandt', locale: 'en' },
+  ];
+  await call('PUT', 'registers/customers', { rows, reason: 'test' });
+  const { draft } = await aProduct('lang', { stg, zh: { customer: 'chinese' }, en: { customer: 'english' } });
+  const impactAt = async (sites) => (await draft('1.1', `?sites=${sites}`)).plan.impact;
+  expect(await impactAt('lang-zh')).toBe('升级期间系统暂停使用。');
+  expect(await impactAt('lang-en')).toContain('unavailable');
+  expect(await impactAt('lang-zh,lang-en')).toContain('unavailable');
+});
+
 test('the next draft keeps the routine, and nothing that belonged to one release', async () => {
   const { draft, define, addSites } = await aProduct('two', { stg, a: {}, b: {}, c: {} });
   const { no } = await call('POST', 'upgrades', {

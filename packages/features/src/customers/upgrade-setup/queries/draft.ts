@@ -82,6 +82,18 @@ const openDecisions = async (
   return names.length > 0 ? msg('upgradeSetup.undecided', { names: names.slice(0, 10) }) : undefined;
 };
 
+/** The language of the sites' customers, or undefined if they differ. */
+const sharedLocale = async (
+  store: Store,
+  scope: Scope,
+  sites: readonly KnownSite[],
+): Promise<Locale | undefined> => {
+  const ids = new Set(sites.map(({ customer }) => customer));
+  const customers = await everyItem((page) => store.registers.list(scope, 'customers', page));
+  const locales = new Set(customers.filter(({ id }) => ids.has(id)).map(({ locale }) => locale ?? 'zh-CN'));
+  return locales.size === 1 ? [...locales][0] : undefined;
+};
+
 type Request = { release: Release; sites: string[] | undefined; locale: Locale; now: number };
 type Drafted = { text: string; basedOn: string | undefined; leftOut: Map<string, Text> };
 
@@ -116,8 +128,8 @@ export const draftUpgrade = async (store: Store, scope: Scope, request: Request)
   const canCopy = files.some(({ scratch }) => scratch);
   const rehearsalOf = (sites: readonly KnownSite[]): Rehearsal =>
     rehearsalFor(release, sites, facts, last?.plan.rehearsal, canCopy);
-  const draftFor = (sites: readonly KnownSite[]): string =>
-    draftPlan({ release, sites, filters, rehearsal: rehearsalOf(sites), last, locale });
+  const draftFor = (sites: readonly KnownSite[], noticeLocale: Locale = locale): string =>
+    draftPlan({ release, sites, filters, rehearsal: rehearsalOf(sites), last, locale, noticeLocale });
 
   // The plan check decides which sites can take the release.
   const plan = validPlanFields(resolvePlan(readYaml(draftFor(wanted)), files));
@@ -143,5 +155,5 @@ export const draftUpgrade = async (store: Store, scope: Scope, request: Request)
   );
   const remedy = staging && stagingRemedy(release, staging, rehearsedThere);
   if (remedy) throw invalidField('', 'rehearsal', remedy);
-  return { text: draftFor(sites), basedOn: last?.no, leftOut };
+  return { text: draftFor(sites, await sharedLocale(store, scope, sites)), basedOn: last?.no, leftOut };
 };

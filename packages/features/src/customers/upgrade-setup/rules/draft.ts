@@ -92,10 +92,20 @@ type Draft = {
   rehearsal: Rehearsal;
   last: LastPlan | undefined;
   locale: Locale;
+  /** Of the texts that the change notice quotes. */
+  noticeLocale: Locale;
 };
 
 /** Returns YAML. */
-export const draftPlan = ({ release, sites, filters, rehearsal, last, locale }: Draft): string => {
+export const draftPlan = ({
+  release,
+  sites,
+  filters,
+  rehearsal,
+  last,
+  locale,
+  noticeLocale,
+}: Draft): string => {
   const { product, version, title } = release;
   const policy = last?.plan.risk === 'emergency' ? undefined : last?.plan.approvals?.plan;
   return yamlOf({
@@ -103,8 +113,8 @@ export const draftPlan = ({ release, sites, filters, rehearsal, last, locale }: 
     name: planNameOf(release),
     release: { product, version },
     risk: 'normal',
-    reason: locale === 'en' ? title.en : title.zh,
-    impact: upgradeSetupMessages(locale)('impact'),
+    reason: noticeLocale === 'en' ? title.en : title.zh,
+    impact: upgradeSetupMessages(noticeLocale)('impact'),
     select: { ...filters, sites: sites.map(({ id }) => id) },
     rehearsal,
     waves: wavesFor(sites, last?.plan, locale),
