@@ -13,6 +13,7 @@ export const report = {
   'report.counted': 'yes',
   'report.notCounted': 'no',
   'report.nothingDue': 'Nothing was due at {levels}.',
+  'report.sent': 'The report is sealed, and goes to the customer by mail. Repeating this sends nothing.',
   'report.notSent':
     'Sealed, but not sent: only the contract’s own quarters are signed and sent. See --period last-quarter.',
 } as const;

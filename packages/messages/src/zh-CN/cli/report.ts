@@ -16,5 +16,6 @@ export const report = {
   'report.counted': '是',
   'report.notCounted': '否',
   'report.nothingDue': '{levels} 没有到期的 SLA 指标。',
+  'report.sent': '报告已封存，将通过邮件发给客户。重复执行不会再次发送。',
   'report.notSent': '已封存，但不会发出：只有合同季度的报告才签署并发给客户，可使用 --period last-quarter。',
 } satisfies Translation<typeof en>;
