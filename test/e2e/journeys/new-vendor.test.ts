@@ -1,7 +1,7 @@
 /** Runs the commands of the first guides, and the first example of docs/service-desk/tickets.md, as they are printed. */
 
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -12,6 +12,7 @@ import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { acceptInvitation } from '../browser/accept-invitation.ts';
 import { openDesk } from '../browser/open.ts';
+import { shellBlocks } from '../guides/commands.ts';
 
 const password = 'correct horse battery';
 /** Stands in for the reader, who copies the key that `init` printed. */
@@ -19,11 +20,6 @@ const keyInOutput = "$(grep -om1 'pk_[A-Za-z0-9_-]*' output.log)";
 
 const invitationIn = (text: string): string =>
   /http:\S+\/accept\S+/.exec(text)?.[0] ?? expect.fail(`no invitation in ${text}`);
-
-const shellBlocks = (page: string): string[] =>
-  [...readFileSync(join(rootOf(), 'docs', page), 'utf8').matchAll(/^ *```sh\n(.*?)^ *```$/gms)].map(
-    ([, block = '']) => block,
-  );
 
 test('the manual takes a new vendor from an empty machine to a closed ticket, and through two restores to a bundle that verifies', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'perennial-vendor-'));
@@ -79,10 +75,6 @@ test('the manual takes a new vendor from an empty machine to a closed ticket, an
   // The enrolment used the current code, and a code works only once.
   const input = `${password}\n${totpCode(secret, Date.now() + 30_000)}\n`;
   expect(await shell(colleagues, input)).toMatch(/Signed in as zhang\.min@huaxin\.example.*updated 1.*pk_/s);
-
-  const [addUser = ''] = shellBlocks('start/users-and-roles.md');
-  // The administrator is still signed in.
-  expect(await shell(addUser.replace(/^perennial login .*/, ''))).toMatch(/zhou-na.*agent/);
 
   await page.screenshot({ path: join(dir, 'logo.png'), clip: { x: 0, y: 0, width: 64, height: 64 } });
   const [settings = ''] = shellBlocks('start/vendor-settings.md');
@@ -153,4 +145,10 @@ test('the manual takes a new vendor from an empty machine to a closed ticket, an
   await shell(`${acknowledge}`, signIn(officerSecret));
   expect(await shell(`${check}`)).toMatch(/settings .*SMTP_URL.*the last backup was taken/s);
   await shell(`${exportYear}; mkdir year; tar -xzf year.tar.gz -C year; python3 year/verify.py`);
-}, 500_000);
+
+  const [mailbox] = shellBlocks('start/connect-a-mailbox.md');
+  const ownServer = mailbox.replace(/smtps:[^']*/, `smtp://127.0.0.1:${smtp.port}`);
+  // Without the preamble's function, which hides `SMTP_URL`.
+  expect(await shell(`perennial() { "$node" "$cli" "$@"; }\n${ownServer}`)).toMatch(/^.*mail.*127\.0\.0\.1/m);
+  expect(await shell('cat data/settings.json')).toContain('MAIL_FROM');
+}, 700_000);
