@@ -149,6 +149,8 @@ test('the manual takes a new vendor from an empty machine to a closed ticket, an
   const [mailbox] = shellBlocks('start/connect-a-mailbox.md');
   const ownServer = mailbox.replace(/smtps:[^']*/, `smtp://127.0.0.1:${smtp.port}`);
   // Without the preamble's function, which hides `SMTP_URL`.
-  expect(await shell(`perennial() { "$node" "$cli" "$@"; }\n${ownServer}`)).toMatch(/^.*mail.*127\.0\.0\.1/m);
+  expect(await shell(`perennial() { "$node" "$cli" "$@"; }\n${ownServer}`)).toMatch(
+    /^ok +smtp .* accepts the connection/m,
+  );
   expect(await shell('cat data/settings.json')).toContain('MAIL_FROM');
 }, 700_000);
