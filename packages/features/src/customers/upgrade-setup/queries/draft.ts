@@ -89,8 +89,8 @@ const sharedLocale = async (
   sites: readonly KnownSite[],
 ): Promise<Locale | undefined> => {
   const ids = new Set(sites.map(({ customer }) => customer));
-  const customers = await everyItem((page) => store.registers.list(scope, 'customers', page));
-  const locales = new Set(customers.filter(({ id }) => ids.has(id)).map(({ locale }) => locale ?? 'zh-CN'));
+  const customers = await store.registers.getMany(scope, 'customers', [...ids]);
+  const locales = new Set(customers.values().map(({ locale }) => locale ?? 'zh-CN'));
   return locales.size === 1 ? [...locales][0] : undefined;
 };
 
