@@ -26,8 +26,9 @@ export const addReports: AddCommands = (program, cli) => {
       else if (seal) await cli.intake.post('/v1/reports/quarterly', { body: { contract, period } });
       await download(cli, `quarterly.${format}`, { contract, period }, file);
       cli.printResult({ contract, period, format, lang: locale(), file }, reportSaved);
-      if (send && !cli.flags.json) cli.note(t('report.sent'));
-      if (seal && !cli.flags.json && !(await query(cli, 'reports.quarterly', { contract, period })).review)
+      if (cli.flags.json) return;
+      if (send) cli.note(t('report.sent'));
+      else if (seal && !(await query(cli, 'reports.quarterly', { contract, period })).review)
         cli.note(t('report.notSent'));
     });
 
