@@ -3,7 +3,6 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { askOf, enrol } from '@perennial/devstack/demo/login';
 import { siteAgentPath } from '@perennial/testkit/programs';
 import { startStack } from '@perennial/testkit/stack/start';
 import { expect, onTestFinished } from 'vitest';
@@ -14,7 +13,7 @@ import { startErp } from '../small-team/erp.ts';
 import { button, openForm } from '../small-team/steps.ts';
 import { checkedStopMs, stopChecked } from '../stop-checked.ts';
 import { inboxOf, linkIn } from '../vendor/inbox.ts';
-import { callerOf, password } from '../vendor/team.ts';
+import { callerOf, enrolInvited, password } from '../vendor/team.ts';
 import { atTerminal } from './terminal.ts';
 
 export const signers = [
@@ -60,13 +59,7 @@ export const openWorld = async () => {
     return atTerminal({ cwd: erp.home, data: stack.dir }, line, ...rest);
   };
   const accept = async (role, email, invitation) => {
-    const ask = askOf(stack.ready.intake);
-    await ask('/auth/links/accept', {
-      token: new URL(invitation).hash.slice(1),
-      password,
-      acknowledged: true,
-    });
-    people[role] = { email, password, totpSecret: await enrol(ask, email, password) };
+    people[role] = await enrolInvited(stack, email, invitation, { acknowledged: true });
   };
 
   return {

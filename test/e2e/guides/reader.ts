@@ -4,14 +4,14 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { askOf, enrol, nextCode } from '@perennial/devstack/demo/login';
+import { nextCode } from '@perennial/devstack/demo/login';
 import { environment } from '@perennial/devstack/env';
 import { cliPath } from '@perennial/testkit/programs';
 import { startStack } from '@perennial/testkit/stack/start';
 import { expect, onTestFinished } from 'vitest';
 import { checkedStopMs, stopChecked } from '../stop-checked.ts';
 import { inboxOf, linkIn } from '../vendor/inbox.ts';
-import { password } from '../vendor/team.ts';
+import { enrolInvited, password } from '../vendor/team.ts';
 import { commandsOf } from './commands.ts';
 
 export const openReader = async (journey, serviceEnv = {}) => {
@@ -65,10 +65,7 @@ export const openReader = async (journey, serviceEnv = {}) => {
         return shell(line, input);
       },
       accept: async (email, invitation) => {
-        const ask = askOf(stack.ready.intake);
-        const token = new URL(invitation).hash.slice(1);
-        await ask('/auth/links/accept', { token, password, acknowledged: true });
-        accounts[person] = { email, totpSecret: await enrol(ask, email, password) };
+        accounts[person] = await enrolInvited(stack, email, invitation, { acknowledged: true });
       },
       signIn: async () => shell(`perennial login --email ${accounts[person].email}`, await credentials()),
       sign: async (no) => {
