@@ -1,4 +1,5 @@
 /** The drill workflow, with real workers, PostgreSQL and pgBackRest. */
+
 import { readdirSync } from 'node:fs';
 import { outcomeSignal } from '@perennial/definitions/platform/approval/contract';
 import { aContract } from '@perennial/domain/contracts/contract/testing/files';
@@ -11,6 +12,7 @@ import { proposeCheckSet, wantedChecks } from '@perennial/features/prevention/ch
 import { recordManualDrill, requestDrill } from '@perennial/features/prevention/drill/actions/request';
 import { systemScope } from '@perennial/features/prevention/protection/actions/ticket';
 import { canRunBackupSite, startBackupSite } from '@perennial/scenarios/backup-site';
+import { dropOpen } from '@perennial/store/testing/drop-open';
 import { jobWorkflowId } from '@perennial/temporal/ids';
 import { startJob } from '@perennial/temporal/start-job';
 import { sized } from '@perennial/testkit/env';
@@ -143,7 +145,7 @@ describe.skipIf(!canRunBackupSite())('a drill', { timeout: 120_000 }, () => {
 
   test('of a damaged backup fails, cleans up and opens a ticket', async () => {
     // No relay runs here, so the ticket of an earlier drill has no workflow that could take this one.
-    await store.tickets.dropOpen(scope.tenant);
+    await dropOpen(world.uri, 'tickets', scope.tenant);
     await pg.damage();
     const drill = await aDrill();
     await drill.sign();

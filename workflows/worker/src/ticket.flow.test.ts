@@ -6,6 +6,7 @@ import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { ticketCommander } from '@perennial/features/desk/ticket/actions/commander';
 import type { Store } from '@perennial/features/store';
+import { dropOpen } from '@perennial/store/testing/drop-open';
 import { reflushTicket } from '@perennial/temporal/command-ticket';
 import type { Temporal } from '@perennial/temporal/connect';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
@@ -21,11 +22,12 @@ const hour = 3_600_000;
 let temporal: Temporal;
 let skipping: Client;
 let store: Store;
+let uri: string;
 let queues: FlowWorld['queues'];
 let stop: () => Promise<void>;
 
 beforeAll(async () => {
-  ({ temporal, skipping, store, queues, stop } = await startFlowWorld('ticket'));
+  ({ temporal, skipping, store, uri, queues, stop } = await startFlowWorld('ticket'));
 });
 afterAll(() => stop());
 
@@ -168,7 +170,7 @@ test('the read model dropped and flushed again is identical', async () => {
   const t = await opened(temporal.client, { level: 'P2' });
   await t.say(aCommand('acknowledge', {}));
   const before = (await t.read()).record;
-  expect(await store.tickets.dropOpen(t.scope.tenant)).toBe(1);
+  expect(await dropOpen(uri, 'tickets', t.scope.tenant)).toBe(1);
   await reflushTicket(temporal.client, t.workflowId);
   await until(async () => expect((await t.read()).record).toEqual(before));
 });

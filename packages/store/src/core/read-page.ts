@@ -1,5 +1,7 @@
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { mongo } from 'mongoose';
-import { pageOf } from './cursor.ts';
+import { pageOf, textCursor } from './cursor.ts';
+import { inPeriod, positionAt } from './reach.ts';
 
 type PageQuery<Row, T> = {
   filter: mongo.Filter<Row>;
@@ -26,3 +28,11 @@ export const readPage = async <Row extends mongo.Document, T>(
     item,
     cursorKey,
   );
+
+/** Limits `position` to the scope's period and to what lies past the cursor: `$lt` for newest first, `$gt` for oldest first. */
+export const positionFilter = (scope: Scope, cursor: string | undefined, past: '$lt' | '$gt') => {
+  const last = textCursor(cursor);
+  const { position } = { position: {}, ...inPeriod(scope, 'position', positionAt) };
+  if (last === undefined) return scope.period ? { position } : {};
+  return { position: { ...position, [past]: last } };
+};

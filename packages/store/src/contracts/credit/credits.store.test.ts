@@ -5,6 +5,7 @@ import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { withClient } from '../../core/bulk-client.ts';
+import { dropOpen } from '../../testing/drop-open.ts';
 import { aVendor, shanghai, type Ticket, type Vendor } from '../entitlement/testing/tickets.ts';
 import type { CreditRecord } from './port.ts';
 
@@ -143,7 +144,7 @@ test('a repeated flush changes nothing, neither does one that is played again to
   const flush = await breach(t, dueOn(2));
   const before = await listOf(v);
   for (const by of [store, second]) await by.tickets.flush(flush);
-  await store.tickets.dropOpen(v.scope.tenant);
+  await dropOpen(uri, 'tickets', v.scope.tenant);
   await store.tickets.flush({ ...flush, events: [] });
   await store.tickets.flush(flush);
   expect(await listOf(v)).toEqual(before);

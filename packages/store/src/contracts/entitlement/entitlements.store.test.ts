@@ -7,6 +7,7 @@ import type { Store } from '@perennial/features/store';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { dropOpen } from '../../testing/drop-open.ts';
 import { aVendor, openedAt, type Ticket, type Vendor } from './testing/tickets.ts';
 
 const uri = freshDatabase();
@@ -244,7 +245,7 @@ test('a repeated flush changes nothing, and a ticket that is closed twice draws 
   expect(await useOf(v)).toMatchObject({ reserved: 0, drawn: 1 });
   await t.say('closed', { record: { state: 'closed' } });
   expect(await useOf(v)).toMatchObject({ reserved: 0, drawn: 1, free: 2 });
-  await store.tickets.dropOpen(v.scope.tenant);
+  await dropOpen(uri, 'tickets', v.scope.tenant);
   await store.tickets.flush({ ...flush, record: t.record, events: [] });
   expect(await useOf(v)).toMatchObject({ reserved: 0, drawn: 1 });
   expect(await eventsOf(v, 'acme-2026/reports/2026-02')).toHaveLength(2);

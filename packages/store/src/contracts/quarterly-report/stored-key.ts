@@ -3,7 +3,10 @@ import type { Collections } from '../../core/collections.ts';
 import type { ReportKey } from './port.ts';
 import { reportKey } from './row.ts';
 
-/** The same days have one report, under the calendar's name unless an earlier release sealed it under its dates. */
+/**
+ * The same days have one report, under the calendar's name unless an earlier release sealed it under its dates.
+ * A sealed name is signed, so no migration can change it.
+ */
 export const storedKey = async (
   rows: Collections,
   owner: { tenant: string },

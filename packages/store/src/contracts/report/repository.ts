@@ -4,14 +4,11 @@ import { allRounds } from '@perennial/domain/contracts/sla/rounds';
 import type { Clock } from '@perennial/domain/contracts/sla/rules';
 import { reportedPlace } from '@perennial/domain/desk/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
-import type { Level, TicketStateName } from '@perennial/domain/desk/ticket/rules';
 import type { Rating } from '@perennial/domain/desk/ticket/satisfaction';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../../core/context.ts';
-import { asIs, inPeriod } from '../../core/reach.ts';
 import { tenantKey } from '../../core/tenant-key.ts';
 import { ticketNo } from '../../desk/ticket/number.ts';
-import { notRefiled } from '../../desk/ticket/readers.ts';
 import { dueCounts } from './due.ts';
 import type { DueCount, DueRange, FigureRange, StoryRange, TicketStory } from './port.ts';
 import { countsOf, promisedBy, queryOf } from './promises.ts';
@@ -96,23 +93,6 @@ export const reportRepository = ({ rows }: StoreContext) => ({
   ratings: (scope: Scope, period: Period): Promise<Rating[]> => ratingsIn(rows, scope, period),
   /** Of all contracts, without those that are not decided yet. */
   dueCounts: (scope: Scope, range: DueRange): Promise<DueCount[]> => dueCounts(rows, scope, range),
-  /** Counts per state and level of the open tickets. */
-  async openCounts(scope: Scope): Promise<{ state: TicketStateName; level: Level; count: number }[]> {
-    const own = {
-      ...(scope.customer === undefined ? {} : { customer: scope.customer }),
-      ...inPeriod(scope, 'openedAt', asIs),
-    };
-    const groups = await rows.tickets
-      .aggregate<{ _id: { state: ClockCount['state']; level: ClockCount['level'] }; count: number }>([
-        { $match: { tenant: scope.tenant, ...own, ...notRefiled } },
-        { $group: { _id: { state: '$state', level: '$level' }, count: { $sum: 1 } } },
-        { $sort: { _id: 1 } },
-      ])
-      .toArray();
-    return groups.map(({ _id, count }) => ({ ..._id, count }));
-  },
 });
 
 export type ReportRepository = ReturnType<typeof reportRepository>;
-
-type ClockCount = Awaited<ReturnType<ReportRepository['openCounts']>>[number];

@@ -5,11 +5,10 @@ import { isWithinPeriod } from '@perennial/domain/platform/access/period';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { StoreContext } from '../../core/context.ts';
-import { textCursor } from '../../core/cursor.ts';
 import { requestKeyExpiry } from '../../core/expiry.ts';
 import type { Page } from '../../core/page.ts';
-import { atOwnSites, inPeriod, positionAt, reach } from '../../core/reach.ts';
-import { readPage } from '../../core/read-page.ts';
+import { atOwnSites, reach } from '../../core/reach.ts';
+import { positionFilter, readPage } from '../../core/read-page.ts';
 import { tenantKey } from '../../core/tenant-key.ts';
 import { numberAllocator } from '../../desk/ticket/number.ts';
 import { requestKey } from '../../desk/ticket/open.ts';
@@ -120,8 +119,6 @@ export const changeRepository = (store: StoreContext) => {
     ): Promise<Page<ChangeRecord>> {
       const own = reach(scope, 'change.read');
       if (!own || (customer !== undefined && (own.customer ?? customer) !== customer)) return { items: [] };
-      const before = textCursor(cursor);
-      const { position } = { position: {}, ...inPeriod(scope, 'position', positionAt) };
       return readPage(rows.changeRecords, {
         filter: {
           ...own,
@@ -130,9 +127,7 @@ export const changeRepository = (store: StoreContext) => {
           ...(kind === undefined ? {} : { kind }),
           ...(customer === undefined ? {} : { customer }),
           ...(model === undefined ? {} : { 'record.model': model }),
-          ...(before === undefined && !scope.period
-            ? {}
-            : { position: { ...position, ...(before === undefined ? {} : { $lt: before }) } }),
+          ...positionFilter(scope, cursor, '$lt'),
         },
         sort: { position: -1, _id: -1 },
         limit,

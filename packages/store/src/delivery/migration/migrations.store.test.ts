@@ -5,10 +5,12 @@ import type { Store } from '@perennial/features/store';
 import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { dropOpen } from '../../testing/drop-open.ts';
 
+const uri = freshDatabase();
 let store: Store;
 beforeAll(async () => {
-  store = openStore({ uri: freshDatabase() });
+  store = openStore({ uri });
   await store.ensureIndexes();
 });
 afterAll(() => store.close());
@@ -127,7 +129,7 @@ test('a read model that was dropped is as before once the workflows flush again'
   const over = { ...(await opened(scope)), rev: 2, seq: 2, state: 'closed', outcome: 'closed' } as const;
   await flush(over, [event(2, { kind: 'closed' })]);
   const before = await store.migrations.list(scope, { limit: 9 });
-  expect(await store.migrations.dropOpen(scope.tenant)).toBe(1);
+  expect(await dropOpen(uri, 'migrations', scope.tenant)).toBe(1);
   expect((await store.migrations.list(scope, { limit: 9 })).items).toEqual([over]);
   await flush(running);
   expect(await store.migrations.list(scope, { limit: 9 })).toEqual(before);

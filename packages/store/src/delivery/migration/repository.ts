@@ -4,10 +4,9 @@ import { isWithinPeriod } from '@perennial/domain/platform/access/period';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Meter } from '../../contracts/entitlement/meter.ts';
 import type { StoreContext } from '../../core/context.ts';
-import { textCursor } from '../../core/cursor.ts';
 import type { Page } from '../../core/page.ts';
-import { inPeriod, positionAt, reach } from '../../core/reach.ts';
-import { readPage } from '../../core/read-page.ts';
+import { reach } from '../../core/reach.ts';
+import { positionFilter, readPage } from '../../core/read-page.ts';
 import { tenantKey } from '../../core/tenant-key.ts';
 import { numberAllocator } from '../../desk/ticket/number.ts';
 import { openFlow } from '../../platform/flow/open.ts';
@@ -87,8 +86,6 @@ export const migrationRepository = (store: StoreContext, meter: Meter) => {
       const own = reach(scope, 'migration.read');
       const foreign = customer !== undefined && (own?.customer ?? customer) !== customer;
       if (!own || foreign) return { items: [] };
-      const before = textCursor(cursor);
-      const { position } = { position: {}, ...inPeriod(scope, 'position', positionAt) };
       return readPage(rows.migrations, {
         filter: {
           ...own,
@@ -96,20 +93,13 @@ export const migrationRepository = (store: StoreContext, meter: Meter) => {
           ...(state === undefined ? {} : { state }),
           ...(site === undefined ? {} : { site }),
           ...(customer === undefined ? {} : { customer }),
-          ...(before === undefined && !scope.period
-            ? {}
-            : { position: { ...position, ...(before === undefined ? {} : { $lt: before }) } }),
+          ...positionFilter(scope, cursor, '$lt'),
         },
         sort: { position: -1, _id: -1 },
         limit,
         item: (row) => row.record,
         cursorKey: (row) => row.position,
       });
-    },
-    /** Forgets the read model of every open run of the tenant; plans and the audit trail stay. */
-    async dropOpen(tenant: string): Promise<number> {
-      const { deletedCount } = await rows.migrations.deleteMany({ tenant, open: true });
-      return deletedCount;
     },
   };
 };

@@ -4,10 +4,9 @@ import { isWithinPeriod } from '@perennial/domain/platform/access/period';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Meter } from '../../contracts/entitlement/meter.ts';
 import type { StoreContext } from '../../core/context.ts';
-import { textCursor } from '../../core/cursor.ts';
 import type { Page } from '../../core/page.ts';
-import { inPeriod, positionAt, reach } from '../../core/reach.ts';
-import { readPage } from '../../core/read-page.ts';
+import { reach } from '../../core/reach.ts';
+import { positionFilter, readPage } from '../../core/read-page.ts';
 import { tenantKey } from '../../core/tenant-key.ts';
 import { numberAllocator } from '../../desk/ticket/number.ts';
 import { flushFlow } from '../../platform/flow/flush.ts';
@@ -120,28 +119,19 @@ export const upgradeRepository = (store: StoreContext, meter: Meter) => {
           ? await rows.siteUpgrades.distinct('upgrade', { ...own, wave: { $gt: 0 } })
           : [];
       const ids = shared.map((no) => tenantKey(scope.tenant, no));
-      const before = textCursor(cursor);
-      const { position } = { position: {}, ...inPeriod(scope, 'position', positionAt) };
       return readPage(rows.upgrades, {
         filter: {
           ...(ids.length > 0 ? { tenant: scope.tenant, $or: [own, { _id: { $in: ids } }] } : own),
           ...(open === undefined ? {} : { open }),
           ...(state === undefined ? {} : { state }),
           ...(release === undefined ? {} : { release: releaseId(release) }),
-          ...(before === undefined && !scope.period
-            ? {}
-            : { position: { ...position, ...(before === undefined ? {} : { $lt: before }) } }),
+          ...positionFilter(scope, cursor, '$lt'),
         },
         sort: { position: -1, _id: -1 },
         limit,
         item: (row) => row.record,
         cursorKey: (row) => row.position,
       });
-    },
-    /** Deletes the read model of the tenant's open runs, keeping plans, sites and the audit trail. */
-    async dropOpen(tenant: string): Promise<number> {
-      const { deletedCount } = await rows.upgrades.deleteMany({ tenant, open: true });
-      return deletedCount;
     },
   };
 };

@@ -7,10 +7,12 @@ import type { Store } from '@perennial/features/store';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { dropOpen } from '../../testing/drop-open.ts';
 
+const uri = freshDatabase();
 let store: Store;
 beforeAll(async () => {
-  store = openStore({ uri: freshDatabase() });
+  store = openStore({ uri });
   await store.ensureIndexes();
 });
 afterAll(() => store.close());
@@ -95,7 +97,7 @@ test('the list is filtered, newest first, page by page', async () => {
   expect((await numbers({ open: true, cursor: first.nextCursor })).no).toEqual(['U-1001']);
   expect((await numbers({ state: 'closed' })).no).toEqual(['U-1004']);
   expect((await numbers({ release: { product: 'erp', version: '9.9.9' } })).no).toEqual([]);
-  expect(await store.upgrades.dropOpen(scope.tenant)).toBe(3);
+  expect(await dropOpen(uri, 'upgrades', scope.tenant)).toBe(3);
   expect((await numbers({})).no).toEqual(['U-1004']);
 });
 

@@ -203,10 +203,6 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps) => {
         position,
       }));
     },
-    /** Deletes the read model of the tenant's open tickets, keeping their timelines and audit trail. */
-    async dropOpen(tenant: string): Promise<number> {
-      return (await rows.tickets.deleteMany({ tenant })).deletedCount;
-    },
   };
 };
 

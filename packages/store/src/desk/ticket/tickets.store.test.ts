@@ -8,6 +8,7 @@ import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { dropOpen } from '../../testing/drop-open.ts';
 
 const uri = freshDatabase();
 let store: Store;
@@ -107,7 +108,7 @@ test('a dropped read model comes back identical', async () => {
   await open(t);
   await flush(t, 2);
   const before = await store.tickets.get(t.scope, t.record.no);
-  expect(await store.tickets.dropOpen(t.record.tenant)).toBe(1);
+  expect(await dropOpen(uri, 'tickets', t.record.tenant)).toBe(1);
   expect(await store.tickets.get(t.scope, t.record.no)).toBeUndefined();
   await store.tickets.flush({
     workflowId: t.workflowId,

@@ -3,10 +3,9 @@ import { isWithinPeriod } from '@perennial/domain/platform/access/period';
 import type { ApprovalRecord, ApprovalState } from '@perennial/domain/platform/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../../core/context.ts';
-import { textCursor } from '../../core/cursor.ts';
 import type { Page } from '../../core/page.ts';
-import { inPeriod, positionAt, reach } from '../../core/reach.ts';
-import { readPage } from '../../core/read-page.ts';
+import { reach } from '../../core/reach.ts';
+import { positionFilter, readPage } from '../../core/read-page.ts';
 import { tenantKey } from '../../core/tenant-key.ts';
 import { notOfMisfiled } from '../../desk/ticket/readers.ts';
 import { completeDraft } from './complete.ts';
@@ -44,8 +43,6 @@ export const approvalRepository = (store: StoreContext) => ({
   ): Promise<Page<ApprovalRecord>> {
     const own = reach(scope, 'approval.read');
     if (!own) return { items: [] };
-    const after = textCursor(cursor);
-    const { position } = { position: {}, ...inPeriod(scope, 'position', positionAt) };
     const page = await readPage(store.rows.approvals, {
       filter: {
         ...own,
@@ -53,9 +50,7 @@ export const approvalRepository = (store: StoreContext) => ({
         ...(open === undefined ? {} : { open }),
         ...(state === undefined ? {} : { state }),
         ...(subject === undefined ? {} : { subject }),
-        ...(after === undefined && !scope.period
-          ? {}
-          : { position: { ...position, ...(after === undefined ? {} : { $gt: after }) } }),
+        ...positionFilter(scope, cursor, '$gt'),
       },
       sort: { position: 1, _id: 1 },
       limit,

@@ -1,6 +1,8 @@
 /** The one way to notify: a feature says who is notified of what, and `routesTo` chooses the channels. */
+
 import { type Addressee, routesTo } from '@perennial/domain/platform/notice/channel';
 import type { NoticeChannel } from '@perennial/domain/platform/notice/rules';
+import { readerLocale } from '@perennial/messages/translate';
 import type { Delivery } from './port.ts';
 
 /** A person of the register is a recipient as it is. */
@@ -91,7 +93,7 @@ export const notify = <R extends Recipient>(notification: Notification<R>): Deli
       channel: 'email',
       address: '',
       recipient: first?.id ?? '',
-      locale: first?.locale ?? 'zh-CN',
+      locale: readerLocale(first),
       payload: { subject, text: '' },
       state: 'unreachable',
     },

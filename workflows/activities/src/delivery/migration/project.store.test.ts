@@ -1,16 +1,19 @@
 /** Writes large records to a real store: as incremental parts, or in full if the base revision is missing. */
+
 import { readModelWriter } from '@perennial/definitions/delivery/migration/project';
 import type { MigrationRecord } from '@perennial/domain/delivery/migration/run/rules';
 import type { Part } from '@perennial/domain/platform/flow/parts/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
+import { dropOpen } from '@perennial/store/testing/drop-open';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { expect, test } from 'vitest';
 import { projectMigration } from './project.ts';
 
 test('the store has every table and finding, though little is sent; without its read model it gets all of them again', async () => {
-  const store = openStore({ uri: freshDatabase() });
+  const uri = freshDatabase();
+  const store = openStore({ uri });
   await store.ensureIndexes();
   const scope: Scope = { tenant: freshName('north'), actor: systemActor, requestId: 'test' };
   const no = await store.migrations.nextNumber(scope.tenant);
@@ -47,7 +50,7 @@ test('the store has every table and finding, though little is sent; without its 
   };
   await written({});
   await written({ blockers: blockers.slice(1) });
-  await store.migrations.dropOpen(scope.tenant);
+  await dropOpen(uri, 'migrations', scope.tenant);
   await written({ blockers: blockers.slice(2) });
   const [whole = 0, news = 0, unknown = 0, again = 0] = sent;
   expect(Math.min(whole, again)).toBeGreaterThan(150_000);
