@@ -5,14 +5,14 @@ import { shownStart } from '@perennial/domain/contracts/change-notice/rules';
 import { formatDuration } from '@perennial/messages/format/duration';
 import { formatInstant } from '@perennial/messages/format/time';
 import { mailMessages } from '@perennial/messages/mail';
-import type { Locale } from '@perennial/messages/translate';
+import { inLocale, type Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 
 type Facts = { notice: ChangeNotice; timeZone: string };
 
-const titleOf = ({ title: { zh, en }, version }: ChangeNotice, locale: Locale): string => {
-  const title = locale === 'en' ? en : zh;
+const titleOf = ({ title: both, version }: ChangeNotice, locale: Locale): string => {
+  const title = inLocale(both, locale);
   return version ? mailMessages(locale)('upgrade.noticeTitle', { version, title }) : title;
 };
 

@@ -5,6 +5,14 @@ import { IntlMessageFormat } from 'intl-messageformat';
 export const locales = ['zh-CN', 'en'] as const;
 export type Locale = (typeof locales)[number];
 
+/** The language of a person or customer. Chinese if the record is missing or names none. */
+export const readerLocale = (reader: { locale?: Locale | undefined } | null | undefined): Locale =>
+  reader?.locale ?? 'zh-CN';
+
+/** Picks one side of a text that users write in both languages, such as a step's title. */
+export const inLocale = ({ zh, en }: { zh: string; en: string }, locale: Locale): string =>
+  locale === 'en' ? en : zh;
+
 export type Catalogue = Readonly<Record<string, string>>;
 
 /** The catalogue of another language. A missing or extra code is a compile error. */

@@ -8,14 +8,14 @@ import type { Reconciliation, ReportTotal } from '@perennial/domain/delivery/mig
 import { groupedDigits, moneyText } from '@perennial/domain/delivery/migration/value/amount';
 import { reconciliationMessages } from '@perennial/messages/delivery/reconciliation';
 import type { Coded } from '@perennial/messages/plain';
-import type { Locale } from '@perennial/messages/translate';
+import { inLocale, type Locale } from '@perennial/messages/translate';
 
 /** `evidence` translates stored findings. The console gets them translated, and does not load their catalogue. */
 export type Reader = { locale: Locale; evidence: (stored: Coded<'evidence'>) => string };
 
 const money = (amount: string | null): string => groupedDigits(amount && moneyText(amount));
 
-export const titleOf = ({ zh, en }: ReportTotal, { locale }: Reader): string => (locale === 'en' ? en : zh);
+export const titleOf = (total: ReportTotal, { locale }: Reader): string => inLocale(total, locale);
 
 export const explanationOf = (total: ReportTotal, { locale, evidence }: Reader): string => {
   const t = reconciliationMessages(locale);

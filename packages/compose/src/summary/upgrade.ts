@@ -16,7 +16,7 @@ import { listText } from '@perennial/messages/format/name';
 import { timeText } from '@perennial/messages/format/time';
 import { label } from '@perennial/messages/labels';
 import { findingIn } from '@perennial/messages/stored/finding';
-import type { Locale } from '@perennial/messages/translate';
+import { inLocale, type Locale } from '@perennial/messages/translate';
 import { listLines } from './coverage.ts';
 import { manualLines } from './manual-steps.ts';
 import { type Cost, costLines, sitesText } from './words.ts';
@@ -62,7 +62,7 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
     const downtime = rehearsedMs !== undefined && formatDuration(Math.max(rehearsedMs, 1_000), locale);
     const line = (...texts: (string | false | undefined)[]): string =>
       texts.filter(Boolean).join(locale === 'en' ? ' ' : '');
-    const regulations = (facts.regulations ?? []).map(({ title }) => (locale === 'en' ? title.en : title.zh));
+    const regulations = (facts.regulations ?? []).map(({ title }) => inLocale(title, locale));
     const data = line(deletionLine(facts, locale), facts.changesValues && t('upgrade.overwrites'));
     const protection = manual?.protection ?? t('upgrade.protection');
     const findings = [

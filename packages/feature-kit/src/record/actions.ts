@@ -1,10 +1,12 @@
 /** Named actions on a record, each served as `POST /v1/{path}/{no}/{name}`. */
+
 import type { Procedure } from '@perennial/domain/platform/access/rules';
 import type { RecordType, StoredRecord } from '@perennial/domain/platform/record/define';
 import type { Edit } from '@perennial/domain/platform/record/lifecycle';
 import { canonicalText } from '@perennial/domain/platform/signature/canonicalize';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { App } from '@perennial/service-kit/app';
+import { localeOf } from '@perennial/service-kit/language';
 import { route } from '@perennial/service-kit/route';
 import type { Session } from '@perennial/store/core/transaction';
 import type { RecordRepository } from '@perennial/store/platform/record/repository';
@@ -87,7 +89,7 @@ export const addAction = <R extends StoredRecord, Body>(
       await findRecord(records, scope, id);
       const body = await readBody();
       const record = await around(scope, () => runAction(records, action, { scope, id, body }));
-      return respond(await view.of(record, scope));
+      return respond(await view.of(record, scope, localeOf(c)));
     },
   });
 };

@@ -10,7 +10,7 @@ import {
 } from '@perennial/domain/platform/record/define';
 import type { Task } from '@perennial/domain/platform/record/task';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Locale } from '@perennial/messages/translate';
+import { inLocale, type Locale } from '@perennial/messages/translate';
 
 export type Entry = {
   kind: string;
@@ -60,6 +60,3 @@ export const entryOf = <R extends StoredRecord>(
     openedAt: record.openedAt,
   };
 };
-
-export const inLocale = ({ zh, en }: { zh: string; en: string }, locale: Locale): string =>
-  locale === 'en' ? en : zh;

@@ -16,11 +16,6 @@ import type { z } from 'zod';
 /** A response schema, and the record with the computed fields that the schema adds. */
 export type View<R> = {
   schema: z.ZodType;
-  of: (record: R, scope: Scope) => object | Promise<object>;
-};
-
-type DetailView<R> = {
-  schema: z.ZodType;
   of: (record: R, scope: Scope, locale: Locale) => object | Promise<object>;
 };
 
@@ -38,7 +33,7 @@ export const addReadRoutes = <R extends StoredRecord>(
   type: RecordType<R>,
   records: RecordRepository<R>,
   view: View<R>,
-  detail: DetailView<R> = view,
+  detail: View<R> = view,
 ): void => {
   const { path, idField, permissions, sortBy = 'openedAt', labels } = type;
   const shared = { method: 'get', permission: permissions.read, tag: tagOf(type) } as const;
@@ -52,7 +47,7 @@ export const addReadRoutes = <R extends StoredRecord>(
     handle: async (c, { readQuery, respond }) => {
       const { items, nextCursor } = await records.list(c.var.scope, readQuery());
       return respond({
-        items: await Promise.all(items.map((one) => view.of(one, c.var.scope))),
+        items: await Promise.all(items.map((one) => view.of(one, c.var.scope, localeOf(c)))),
         nextCursor,
       });
     },

@@ -93,4 +93,6 @@ export const sendReport = async (
 ): Promise<Response> =>
   sendBytes(c, await bytesOf(c.var.scope, file, { store, print }), file, types[file.format], store);
 
-export const numberedQuery = z.object({ no: z.string().max(40), lang: z.enum(locales).default('zh-CN') });
+export const langParameter = z.enum(locales).default('zh-CN');
+
+export const numberedQuery = z.object({ no: z.string().max(40), lang: langParameter });

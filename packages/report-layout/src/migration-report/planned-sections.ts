@@ -1,6 +1,7 @@
 /** What was wanted, by which mapping, and what trying it out has shown. */
 
 import type { MigrationReport, ReportRequirement } from '@perennial/domain/delivery/migration/report/rules';
+import { inLocale } from '@perennial/messages/translate';
 import type { Cell, Section } from '../page/model.ts';
 import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
@@ -25,7 +26,7 @@ export const requirementsSection = ({ requirements }: MigrationReport, fmt: Form
             { title: fmt.t('result') },
           ],
           rows: requirements.map((one) => [
-            { text: fmt.lang === 'en' ? one.en : one.zh, note: one.id },
+            { text: inLocale(one, fmt.lang), note: one.id },
             { text: one.shownBy.join(', ') || '–', code: true },
             resultOf(one, fmt),
           ]),

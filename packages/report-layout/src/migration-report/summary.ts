@@ -5,6 +5,7 @@ import { isEnded } from '@perennial/domain/desk/ticket/rules';
 import { evidenceIn } from '@perennial/messages/message';
 import { layoutMessages } from '@perennial/messages/platform/report-layout';
 import { findingIn } from '@perennial/messages/stored/finding';
+import { inLocale } from '@perennial/messages/translate';
 import type { Answer } from '../page/model.ts';
 import { caveat, failure, type Lines, linesOr, summaryOf } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
@@ -58,7 +59,7 @@ export const migrationSummary = (report: MigrationReport, fmt: Formatter): Answe
     next: linesOr(layoutMessages(lang)('nothingNext'), [
       state === 'interim' && phase && t('summary.phase', { phase: fmt.name('migrationPhase', phase) }),
       pending > 0 && t('summary.pending', { count: pending }),
-      ...unassessed.map((one) => caveat(t('summary.unassessed', { title: lang === 'en' ? one.en : one.zh }))),
+      ...unassessed.map((one) => caveat(t('summary.unassessed', { title: inLocale(one, lang) }))),
       ...issues
         // A ticket can outlast its run.
         .filter((one) => one.open || (one.ticket && one.state !== 'resolved' && !isEnded(one.state)))

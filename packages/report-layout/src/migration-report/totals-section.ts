@@ -4,6 +4,7 @@ import type { MigrationReport, TotalLine } from '@perennial/domain/delivery/migr
 import { groupedDigits, isZeroText } from '@perennial/domain/delivery/migration/value/amount';
 import { evidenceIn } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
+import { inLocale } from '@perennial/messages/translate';
 import type { Block, Cell, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 
@@ -16,7 +17,7 @@ const amounts = ({ source, target, difference }: TotalLine): Cell[] => [
 const blocksOf = (total: NonNullable<MigrationReport['totals']>[number], fmt: Formatter): Block[] => {
   const { rows, groups, sum, verdict, at } = total;
   const blocks: Block[] = [
-    { kind: 'heading', text: `${fmt.lang === 'en' ? total.en : total.zh} · ${fmt.name('verdict', verdict)}` },
+    { kind: 'heading', text: `${inLocale(total, fmt.lang)} · ${fmt.name('verdict', verdict)}` },
     { kind: 'text', text: `${fmt.at(at)} · ${findingIn(fmt.lang, evidenceIn(total))}` },
   ];
   if (sum === undefined) return blocks;

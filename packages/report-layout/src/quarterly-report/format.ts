@@ -14,7 +14,7 @@ import { minuteText } from '@perennial/messages/format/time';
 import { zoneName } from '@perennial/messages/format/zone';
 import { labelOrId } from '@perennial/messages/labels';
 import { layoutMessages } from '@perennial/messages/platform/report-layout';
-import type { Locale } from '@perennial/messages/translate';
+import { inLocale, type Locale } from '@perennial/messages/translate';
 
 /** `names`: as the registers had them when the report was made. */
 export const formatter = (
@@ -27,7 +27,7 @@ export const formatter = (
   const money = (amount: number, currency: string): string => amountText(amount, currency, lang);
   const span = (ms: number): string =>
     formatDuration(ms < 60_000 ? ms : Math.floor(ms / 60_000) * 60_000, lang);
-  const localized = ({ zh, en }: Words): string => (lang === 'zh-CN' ? zh : en);
+  const localized = (words: Words): string => inLocale(words, lang);
   const l = layoutMessages(lang);
   return {
     lang,

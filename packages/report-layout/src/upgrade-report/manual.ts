@@ -2,6 +2,7 @@ import type { ReportedSite } from '@perennial/domain/delivery/upgrade/report/rep
 import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
 import { evidenceIn } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
+import { inLocale } from '@perennial/messages/translate';
 import type { Section } from '../page/model.ts';
 import { tableOr } from '../page/sections.ts';
 import type { UpgradeFormatter } from './format.ts';
@@ -13,7 +14,7 @@ export const manualSections = (sites: readonly ReportedSite[], fmt: UpgradeForma
   return sites.flatMap(({ site, manual }) => {
     if (!manual?.results.length) return [];
     const rows = manual.results.map(({ title, stage, verdict, at, reported: { by, files }, ...result }) => [
-      { text: lang === 'en' ? title.en : title.zh, note: fmt.name('siteStage', stage) },
+      { text: inLocale(title, lang), note: fmt.name('siteStage', stage) },
       fmt.state('verdict', verdict),
       { text: by.name, note: fmt.at(at) },
       {

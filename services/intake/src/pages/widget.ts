@@ -15,6 +15,7 @@ import {
   signSession,
 } from '@perennial/features/desk/chat/api/widget-token';
 import { msg } from '@perennial/messages/message';
+import { readerLocale } from '@perennial/messages/translate';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { localeOf } from '@perennial/service-kit/language';
 import { declareRoute } from '@perennial/service-kit/may-declare';
@@ -112,7 +113,7 @@ export const widgetRoutes: Routes = (app, deps) => {
     if (claims.site !== undefined && site?.customer !== settings.customer)
       throw badToken('"site" is not one of this customer’s sites');
     await admit(widget);
-    const { locale = (await store.registers.get(scope, 'customers', settings.customer))?.locale ?? 'zh-CN' } =
+    const { locale = readerLocale(await store.registers.get(scope, 'customers', settings.customer)) } =
       claims;
     return c.json({
       session: await signSession(widget, claims, now()),

@@ -1,7 +1,7 @@
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { sendBytes } from '@perennial/feature-kit/report/report-file';
-import { xlsxOf } from '@perennial/feature-kit/report/tables';
+import { xlsxOf, xlsxType } from '@perennial/feature-kit/report/tables';
 import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
 import { fieldMappingSheets, type TextSheet } from '@perennial/report-layout/migration-report/field-mapping';
@@ -10,7 +10,6 @@ import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
 import { migrationQuery } from './migration-report.ts';
 import { sheetOf } from './migration-sheet.ts';
-import { xlsxType } from './sla-xlsx.ts';
 
 /** GET /exports/migration.xlsx?run=M-1001[&lang=en]: the field mapping of the run's current plan. */
 export const migrationMapping =

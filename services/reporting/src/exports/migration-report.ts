@@ -1,18 +1,22 @@
 import { notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { type FileDeps, type ReportFormat, sendReport } from '@perennial/feature-kit/report/report-file';
+import {
+  type FileDeps,
+  langParameter,
+  type ReportFormat,
+  sendReport,
+} from '@perennial/feature-kit/report/report-file';
 import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
-import { locales } from '@perennial/messages/translate';
 import { migrationDocument } from '@perennial/report-layout/migration-report/document';
-import { faultsOf, invalid } from '@perennial/service-kit/problem';
+import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
 import { z } from 'zod';
 
 export const migrationQuery = z.strictObject({
   run: z.string().regex(/^M-\d{1,12}$/, rule('migration.numberFormat')),
-  lang: z.enum(locales).default('zh-CN'),
+  lang: langParameter,
 });
 
 type Deps = FileDeps & { store: Pick<Store, 'migrationReports'> };
@@ -21,9 +25,7 @@ type Deps = FileDeps & { store: Pick<Store, 'migrationReports'> };
 export const migrationReport =
   (format: ReportFormat, deps: Deps): Handler<{ Variables: { scope: Scope } }> =>
   async (c) => {
-    const asked = migrationQuery.safeParse(c.req.query());
-    if (!asked.success) throw invalid(faultsOf(asked.error));
-    const { run, lang } = asked.data;
+    const { run, lang } = readQuery(c, migrationQuery);
     const stored = await deps.store.migrationReports.read(c.var.scope, run);
     if (!stored) throw notFound(msg('migration.notFound', { no: run }));
     const { text, hash, sealedAt, report } = stored;

@@ -2,19 +2,17 @@ import { noticeLines } from '@perennial/compose/correction';
 import { reportInput } from '@perennial/domain/contracts/attainment/schema';
 import { metricIds } from '@perennial/domain/contracts/metrics/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { sendBytes } from '@perennial/feature-kit/report/report-file';
-import { csvOf, xlsxOf } from '@perennial/feature-kit/report/tables';
+import { langParameter, sendBytes } from '@perennial/feature-kit/report/report-file';
+import { csvOf, xlsxOf, xlsxType } from '@perennial/feature-kit/report/tables';
 import { loadQuarterly, quarterlyStanding } from '@perennial/features/contracts/report/quarterly/load';
 import type { Store } from '@perennial/features/store';
-import { locales } from '@perennial/messages/translate';
 import { type Formatter, formatter } from '@perennial/report-layout/quarterly-report/format';
-import { faultsOf, invalid } from '@perennial/service-kit/problem';
+import { readQuery } from '@perennial/service-kit/body';
 import type { StoredQuarterlyReport } from '@perennial/store/contracts/quarterly-report/port';
 import type { Handler } from 'hono';
 import { z } from 'zod';
 import { quarterlySheets } from '../quarterly-report/sheets.ts';
 import { evidenceTable } from '../quarterly-report/table.ts';
-import { xlsxType } from './sla-xlsx.ts';
 
 export const dataFormats = ['xlsx', 'csv'] as const;
 type DataFormat = (typeof dataFormats)[number];
@@ -22,7 +20,7 @@ type DataFormat = (typeof dataFormats)[number];
 const types: Record<DataFormat, string> = { xlsx: xlsxType, csv: 'text/csv; charset=utf-8' };
 
 const query = reportInput.extend({
-  lang: z.enum(locales).default('zh-CN'),
+  lang: langParameter,
   /** The records of this one alone. */
   figure: z.enum(metricIds).optional(),
 });
@@ -59,14 +57,12 @@ export const quarterlyData =
     { store }: { store: Pick<Store, 'quarterlyReports' | 'exports' | 'reportStanding'> },
   ): Handler<{ Variables: { scope: Scope } }> =>
   async (c) => {
-    const asked = query.safeParse(c.req.query());
-    if (!asked.success) throw invalid(faultsOf(asked.error));
-    const { contract, period, lang } = asked.data;
+    const { contract, period, lang } = readQuery(c, query);
     const stored = await loadQuarterly(store, c.var.scope, { contract, period });
     const { hash, report } = stored;
     const fmt = formatter(lang, report.contract.timeZone, report.names);
     const notice = noticeLines(await quarterlyStanding(store, c.var.scope, stored, period), lang);
-    const { bytes, rows } = await make[format](stored, asked.data, fmt, notice);
+    const { bytes, rows } = await make[format](stored, { contract, period, lang }, fmt, notice);
     const { customer } = report.contract;
     const noted = { what: 'quarterly-report', of: `${contract}.${period}`, rows, customer } as const;
     return sendBytes(c, bytes, { noted, format, lang, hash }, types[format], store);

@@ -15,7 +15,7 @@ import {
   sendBytes,
   sendReport,
 } from '@perennial/feature-kit/report/report-file';
-import { xlsxOf } from '@perennial/feature-kit/report/tables';
+import { xlsxOf, xlsxType } from '@perennial/feature-kit/report/tables';
 import type { Store } from '@perennial/features/store';
 import { reconciliationMessages } from '@perennial/messages/delivery/reconciliation';
 import { msg } from '@perennial/messages/message';
@@ -30,7 +30,6 @@ import type { Handler } from 'hono';
 import { z } from 'zod';
 import { migrationQuery } from './migration-report.ts';
 import { sheetOf } from './migration-sheet.ts';
-import { xlsxType } from './sla-xlsx.ts';
 
 export const reconciliationFormats = [...reportFormats, 'xlsx'] as const;
 

@@ -1,6 +1,7 @@
 import { DomainError, httpStatus } from '@perennial/domain/errors';
 import { mayCall } from '@perennial/domain/platform/access/rules';
 import { isCustomerRole, type Role, roles, type Scope } from '@perennial/domain/scope/rules';
+import { xlsxType } from '@perennial/feature-kit/report/tables';
 import { coded } from '@perennial/messages/message';
 import { Hono } from 'hono';
 import readWorkbook from 'read-excel-file/node';
@@ -12,7 +13,6 @@ import { aContract } from '../testing/contracts.ts';
 import { aCredit, aUse } from '../testing/credits.ts';
 import { scopeOf } from '../testing/scopes.ts';
 import { aClock, aTicket, noon } from '../testing/tickets.ts';
-import { xlsxType } from './sla-xlsx.ts';
 
 const hour = 3_600_000;
 const path = '/exports/sla.xlsx?contract=acme-2026&period=2026-Q1';

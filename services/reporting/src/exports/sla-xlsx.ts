@@ -1,12 +1,11 @@
 import { reportInput } from '@perennial/domain/contracts/attainment/schema';
 import { printCheckpoint } from '@perennial/domain/platform/audit/printed-checkpoint';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { xlsxOf } from '@perennial/feature-kit/report/tables';
+import { langParameter } from '@perennial/feature-kit/report/report-file';
+import { xlsxOf, xlsxType } from '@perennial/feature-kit/report/tables';
 import type { Store } from '@perennial/features/store';
-import { locales } from '@perennial/messages/translate';
-import { faultsOf, invalid } from '@perennial/service-kit/problem';
+import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
-import { z } from 'zod';
 import { loadSlaReport } from '../sla/load-report.ts';
 import { slaSheets } from './sla-sheets.ts';
 
@@ -15,9 +14,7 @@ export type ExportDeps = {
   now: () => number;
 };
 
-const query = reportInput.extend({ lang: z.enum(locales).default('zh-CN') });
-
-export const xlsxType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+const query = reportInput.extend({ lang: langParameter });
 
 /**
  * GET /exports/sla.xlsx?contract=&period=2026-Q1[&lang=en]: the numbers of `sla.report` as an Excel file. Times are wall
@@ -26,9 +23,7 @@ export const xlsxType = 'application/vnd.openxmlformats-officedocument.spreadshe
 export const slaXlsx =
   ({ store, now }: ExportDeps): Handler<{ Variables: { scope: Scope } }> =>
   async (c) => {
-    const asked = query.safeParse(c.req.query());
-    if (!asked.success) throw invalid(faultsOf(asked.error));
-    const { lang, ...input } = asked.data;
+    const { lang, ...input } = readQuery(c, query);
     const report = await loadSlaReport(store, c.var.scope, input, now());
     const seal = await store.seals.checkpoint(c.var.scope.tenant);
     const checkpoint = seal === undefined ? undefined : printCheckpoint(seal);

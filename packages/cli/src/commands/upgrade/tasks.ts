@@ -10,8 +10,9 @@ import { formatTime, joined, labelled, lines, paragraphs } from '@perennial/cli-
 import type { ManualResult, ManualTask, SiteTasks } from '@perennial/client/client';
 import { withoutControls } from '@perennial/domain/text/rules';
 import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
+import { inLocale } from '@perennial/messages/translate';
 
-const localized = ({ zh, en }: ManualTask['title']): string => (locale() === 'en' ? en : zh);
+const localized = (title: ManualTask['title']): string => inLocale(title, locale());
 
 export const manualResultText = ({
   at,

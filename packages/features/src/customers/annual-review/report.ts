@@ -1,20 +1,19 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import {
   type FileDeps,
+  langParameter,
   type ReportFormat,
   reportFormats,
   sendReport,
 } from '@perennial/feature-kit/report/report-file';
-import { locales } from '@perennial/messages/translate';
 import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
 import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
-import { z } from 'zod';
 import { defineReport } from '../../report.ts';
 import { annualDocument } from './report/document.ts';
 import { type AnnualStore, annualInput, loadAnnual } from './report/load.ts';
 
-const query = annualInput.extend({ lang: z.enum(locales).default('zh-CN') });
+const query = annualInput.extend({ lang: langParameter });
 
 /** GET /exports/annual-review.pdf?no=AR-1001[&lang=en], and `.html` and `.json`. */
 const annualReviewExport =

@@ -1,8 +1,8 @@
 import { DomainError, notFound } from '@perennial/domain/errors';
 import { requireCovered } from '@perennial/domain/platform/access/covered';
 import { loadLetterhead } from '@perennial/feature-kit/report/letterhead';
+import { langParameter } from '@perennial/feature-kit/report/report-file';
 import { msg } from '@perennial/messages/message';
-import { locales } from '@perennial/messages/translate';
 import { route } from '@perennial/service-kit/route';
 import type { SealKey } from '@perennial/store/platform/audit/seal-port';
 import retry from 'p-retry';
@@ -21,7 +21,7 @@ import type { ExportedYear } from './api/item.ts';
 import { type Proof, proofsIn, proofsOf } from './api/proofs.ts';
 import { relatedOf } from './api/related.ts';
 
-const query = z.strictObject({ lang: z.enum(locales).default('zh-CN') });
+const query = z.strictObject({ lang: langParameter });
 const sealing = { retries: 39, minTimeout: 250, factor: 1 };
 
 /** Waits until a signed checkpoint covers the export's own event. */

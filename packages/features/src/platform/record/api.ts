@@ -8,6 +8,7 @@ import { createBody, fieldsShape, updateBody } from '@perennial/domain/platform/
 import { addReadRoutes, findRecord, tagOf, type View } from '@perennial/feature-kit/record/read-routes';
 import { msg } from '@perennial/messages/message';
 import type { App } from '@perennial/service-kit/app';
+import { localeOf } from '@perennial/service-kit/language';
 import { instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { RecordRepository } from '@perennial/store/platform/record/repository';
@@ -71,7 +72,7 @@ const addStandardRoutes = (
         openedAt: now(),
         openedBy: scope.actor.id,
       });
-      return respond(await view.of(record, scope), 201);
+      return respond(await view.of(record, scope, localeOf(c)), 201);
     },
   });
   route(app, {
@@ -93,7 +94,7 @@ const addStandardRoutes = (
       await checkReferences(store, scope, type, change);
       await records.update(scope, found.no, (old) => applyUpdate(type, old, change, now()));
       const record = await findRecord(records, scope, found.no);
-      return respond(await view.of(record, scope));
+      return respond(await view.of(record, scope, localeOf(c)));
     },
   });
 };

@@ -2,12 +2,12 @@ import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import {
   type FileDeps,
+  langParameter,
   type ReportFormat,
   reportFormats,
   sendReport,
 } from '@perennial/feature-kit/report/report-file';
 import { msg } from '@perennial/messages/message';
-import { locales } from '@perennial/messages/translate';
 import type { Letterhead } from '@perennial/report-layout/page/model';
 import { readQuery } from '@perennial/service-kit/body';
 import { approvalFor } from '@perennial/store/platform/approval/find';
@@ -19,7 +19,7 @@ import type { DrillReport } from './records.ts';
 import { drillDocument } from './report/document.ts';
 import { planApproval, reportApproval } from './rules/approvals.ts';
 
-const query = z.strictObject({ no: z.string().min(1).max(40), lang: z.enum(locales).default('zh-CN') });
+const query = z.strictObject({ no: z.string().min(1).max(40), lang: langParameter });
 
 /** GET /exports/drill.pdf?no=DR-1001[&lang=en], and `.html` and `.json`. */
 const drillReport =

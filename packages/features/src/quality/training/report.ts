@@ -7,13 +7,13 @@ import { dayAt, startOfDay } from '@perennial/domain/time/china';
 import { heading, text as textCell } from '@perennial/feature-kit/report/cells';
 import {
   type FileDeps,
+  langParameter,
   type ReportFormat,
   reportFormats,
   sendBytes,
   sendReport,
 } from '@perennial/feature-kit/report/report-file';
-import { csvOf, xlsxOf } from '@perennial/feature-kit/report/tables';
-import { locales } from '@perennial/messages/translate';
+import { csvOf, xlsxOf, xlsxType } from '@perennial/feature-kit/report/tables';
 import { readQuery } from '@perennial/service-kit/body';
 import type { Context } from 'hono';
 import { z } from 'zod';
@@ -32,14 +32,13 @@ import { linesOf, tableOf } from './report/table.ts';
 type Env = { Variables: { scope: Scope } };
 type Deps = Pick<FileDeps, 'print'> & { store: Store; now: () => number };
 
-const lang = z.enum(locales).default('zh-CN');
 const documentQuery = z.strictObject({
   no: z.string().max(40),
   revision: z.string().max(10).optional(),
-  lang,
+  lang: langParameter,
 });
-const certificateQuery = z.strictObject({ record: z.string().max(200), lang });
-const tableQuery = competenceQuery.extend({ lang });
+const certificateQuery = z.strictObject({ record: z.string().max(200), lang: langParameter });
+const tableQuery = competenceQuery.extend({ lang: langParameter });
 
 const revisionFile = async (c: Context<Env>, format: ReportFormat, deps: Deps): Promise<Response> => {
   const [{ scope }, { store }, now] = [c.var, deps, deps.now()];
@@ -68,7 +67,7 @@ const certificateFile = async (c: Context<Env>, format: ReportFormat, deps: Deps
 };
 
 const tableTypes = {
-  xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+  xlsx: xlsxType,
   csv: 'text/csv; charset=utf-8',
   json: 'application/json; charset=utf-8',
 };

@@ -36,7 +36,6 @@ export const common = {
   'common.recordHash': 'Record hash',
   'common.policy': 'Policy',
   'common.decision': 'Decision',
-  'common.awaitingYourSignature': 'Awaiting your signature',
   'common.viewApproval': 'View approval',
   'common.awaiting': 'Awaiting: {roles}',
   'common.overdue': '{time} overdue',

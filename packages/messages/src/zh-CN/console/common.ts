@@ -39,7 +39,6 @@ export const common = {
   'common.recordHash': '记录哈希',
   'common.policy': '审批策略',
   'common.decision': '审批意见',
-  'common.awaitingYourSignature': '待您签署',
   'common.viewApproval': '查看审批',
   'common.awaiting': '待签署：{roles}',
   'common.overdue': '超时 {time}',

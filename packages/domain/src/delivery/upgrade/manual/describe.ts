@@ -1,5 +1,5 @@
 import { manualStepMessages } from '@perennial/messages/delivery/manual-step';
-import type { Locale } from '@perennial/messages/translate';
+import { inLocale, type Locale } from '@perennial/messages/translate';
 import type { UpgradePlan } from '../plan/rules.ts';
 import { recipeSteps } from '../plan/steps.ts';
 import { prerequisitesCheck } from '../site/rules.ts';
@@ -52,6 +52,6 @@ export const stepTitles = (
 ): Map<string, string> =>
   new Map(
     [...Object.values(recipe).flat(), ...checks, ...regression, ...invariants].flatMap(({ id, title }) =>
-      title ? [[id, locale === 'en' ? title.en : title.zh]] : [],
+      title ? [[id, inLocale(title, locale)]] : [],
     ),
   );

@@ -1,12 +1,11 @@
 import { invalidField, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { langParameter } from '@perennial/feature-kit/report/report-file';
 import { msg } from '@perennial/messages/message';
-import { locales } from '@perennial/messages/translate';
-import { z } from 'zod';
 import type { Store } from '../../../store.ts';
 import { type LoadedStatement, type StatementKey, statementKey } from '../model.ts';
 
-export const statementInput = statementKey.extend({ lang: z.enum(locales).default('zh-CN') });
+export const statementInput = statementKey.extend({ lang: langParameter });
 
 export const loadStatement = async (
   { accounts }: Pick<Store, 'accounts'>,

@@ -1,17 +1,20 @@
 import { reportInput } from '@perennial/domain/contracts/attainment/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { type FileDeps, type ReportFormat, sendReport } from '@perennial/feature-kit/report/report-file';
-import { locales } from '@perennial/messages/translate';
+import {
+  type FileDeps,
+  langParameter,
+  type ReportFormat,
+  sendReport,
+} from '@perennial/feature-kit/report/report-file';
 import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
 import { quarterlyDocument } from '@perennial/report-layout/quarterly-report/document';
-import { faultsOf, invalid } from '@perennial/service-kit/problem';
+import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
-import { z } from 'zod';
 import type { Store } from '../../../store.ts';
 import { loadEarlier } from './earlier.ts';
 import { loadQuarterly, quarterlyStanding } from './load.ts';
 
-const query = reportInput.extend({ lang: z.enum(locales).default('zh-CN') });
+const query = reportInput.extend({ lang: langParameter });
 
 type Deps = FileDeps & { store: Pick<Store, 'contracts' | 'quarterlyReports' | 'reportStanding'> };
 
@@ -22,9 +25,7 @@ type Deps = FileDeps & { store: Pick<Store, 'contracts' | 'quarterlyReports' | '
 export const quarterlyReport =
   (format: ReportFormat, deps: Deps): Handler<{ Variables: { scope: Scope } }> =>
   async (c) => {
-    const asked = query.safeParse(c.req.query());
-    if (!asked.success) throw invalid(faultsOf(asked.error));
-    const { contract, period, lang } = asked.data;
+    const { contract, period, lang } = readQuery(c, query);
     const found = await loadQuarterly(deps.store, c.var.scope, { contract, period });
     const { text, hash, report, sealedAt, review } = found;
     const approval = review && (await deps.store.approvals.get(c.var.scope, review.approval));

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Contract } from '@perennial/domain/contracts/contract/rules';
 import type { NewRun, RunReason, RunTarget } from '@perennial/store/platform/run/port';
+import retry from 'p-retry';
 import type { Store } from '../../../store.ts';
 import type { TargetStore } from './targets.ts';
 
@@ -19,13 +20,19 @@ export const newRun = ({ contracts, ...plan }: Plan): NewRun => ({
   contracts: contracts.map(({ id, customer, version }) => ({ id, customer, version })),
 });
 
+const outpaced = new Error(
+  'the same contract or calendar was changed ten times over while one change was prepared',
+);
+
 /** Retries a few times if a concurrent change has taken the version. */
-export const untilWritten = async <T>(attempt: () => Promise<T | 'outpaced'>): Promise<T> => {
-  for (let tries = 0; tries < 10; tries += 1) {
-    const outcome = await attempt();
-    if (outcome !== 'outpaced') return outcome;
-  }
-  throw new Error('the same contract or calendar was changed ten times over while one change was prepared');
-};
+export const untilWritten = <T>(attempt: () => Promise<T | 'outpaced'>): Promise<T> =>
+  retry(
+    async () => {
+      const outcome = await attempt();
+      if (outcome === 'outpaced') throw outpaced;
+      return outcome;
+    },
+    { retries: 9, minTimeout: 0, shouldRetry: ({ error }) => error === outpaced },
+  );
 
 export type AmendStore = TargetStore & Pick<Store, 'contracts'>;

@@ -10,7 +10,8 @@ import { awaitsReview, waitsFor } from '@perennial/domain/platform/approval/quor
 import type { Task } from '@perennial/domain/platform/record/task';
 import { isCustomerRole, rolesOf } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { inLocale, type Work } from '@perennial/feature-kit/record/entry';
+import type { Work } from '@perennial/feature-kit/record/entry';
+import { inLocale } from '@perennial/messages/translate';
 import { planOfSite } from '../../../delivery/upgrade/tasks/view.ts';
 import type { WorkQuery } from '../../../hooks.ts';
 import { lookupMessages } from '../../../platform/lookup/messages.ts';

@@ -14,7 +14,7 @@ import { readYaml } from '@perennial/domain/input/yaml/edit';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg, type Text } from '@perennial/messages/message';
 import { clauses, labelled } from '@perennial/messages/plain';
-import type { Locale } from '@perennial/messages/translate';
+import { type Locale, readerLocale } from '@perennial/messages/translate';
 import { upgradeFacts } from '@perennial/store/delivery/site/upgrade-facts';
 import { everyItem } from '@perennial/store/every-item';
 import { productsOf } from '../../../prevention/product/queries/of-site.ts';
@@ -90,7 +90,7 @@ const sharedLocale = async (
 ): Promise<Locale | undefined> => {
   const ids = new Set(sites.map(({ customer }) => customer));
   const customers = await store.registers.getMany(scope, 'customers', [...ids]);
-  const locales = new Set(customers.values().map(({ locale }) => locale ?? 'zh-CN'));
+  const locales = new Set(customers.values().map(readerLocale));
   return locales.size === 1 ? [...locales][0] : undefined;
 };
 

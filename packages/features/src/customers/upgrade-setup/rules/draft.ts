@@ -8,7 +8,7 @@ import type { SiteSelection, UpgradePlan, WavePlan } from '@perennial/domain/del
 import type { Rehearsal } from '@perennial/domain/delivery/upgrade/rehearsal/rules';
 import { divide, type RingedSite } from '@perennial/domain/delivery/upgrade/waves/rules';
 import { yamlOf } from '@perennial/domain/input/yaml/edit';
-import type { Locale } from '@perennial/messages/translate';
+import { inLocale, type Locale } from '@perennial/messages/translate';
 import { upgradeSetupMessages } from '../messages.ts';
 
 /** `written` lacks what the product file supplied, so a new plan gets the product's current commands. */
@@ -113,7 +113,7 @@ export const draftPlan = ({
     name: planNameOf(release),
     release: { product, version },
     risk: 'normal',
-    reason: noticeLocale === 'en' ? title.en : title.zh,
+    reason: inLocale(title, noticeLocale),
     impact: upgradeSetupMessages(noticeLocale)('impact'),
     select: { ...filters, sites: sites.map(({ id }) => id) },
     rehearsal,

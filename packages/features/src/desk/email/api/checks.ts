@@ -8,6 +8,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { mailMessages } from '@perennial/messages/mail';
 import { msg } from '@perennial/messages/message';
+import { readerLocale } from '@perennial/messages/translate';
 import { notify } from '@perennial/store/platform/notification/notify';
 import type { Delivery } from '@perennial/store/platform/notification/port';
 import type { IntakeDeps } from '../../../api-deps.ts';
@@ -30,7 +31,7 @@ export const checkRoundTrip = async (channel: MailChannel, deps: IntakeDeps, sco
   const { store, now } = deps;
   const { tenant, id, kind, name, settings } = channel;
   if (!channel.enabled) throw new Inconclusive(msg('email.test.disabled'));
-  const locale = (await store.registers.get(scope, 'people', scope.actor.id))?.locale ?? 'zh-CN';
+  const locale = readerLocale(await store.registers.get(scope, 'people', scope.actor.id));
   const t = mailMessages(locale);
   const code = randomBytes(6).toString('hex');
   const about = `test-${code}`;

@@ -6,6 +6,7 @@ import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import { isUnresolved, listLimits } from '@perennial/domain/desk/ticket/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { mailMessages } from '@perennial/messages/mail';
+import { readerLocale } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../../deps.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
 import { linkTickets } from '../../ticket/actions/relate.ts';
@@ -22,7 +23,7 @@ export const raisingToP1 = async (
   const at = message.receivedAt;
   const customer = await deps.store.registers.get(scope, 'customers', ticket.customer);
   const { clocks = [] } = (await slaFrom(deps, scope, ticket, at, () => 'P1')) ?? {};
-  const reason = mailMessages(customer?.locale ?? 'zh-CN')('inbound.outage');
+  const reason = mailMessages(readerLocale(customer))('inbound.outage');
   return { name: 'priority', body: { level: 'P1', reason, outage: { at, clocks } } };
 };
 

@@ -11,6 +11,7 @@ import { judgeOutage } from '@perennial/domain/desk/inbound/urgency/judge';
 import { DomainError } from '@perennial/domain/errors';
 import { mailMessages } from '@perennial/messages/mail';
 import { type Text, toField } from '@perennial/messages/message';
+import { readerLocale } from '@perennial/messages/translate';
 import { sha256 } from '@perennial/store/core/hash';
 import type { InboundResult } from '@perennial/store/desk/inbound/port';
 import type { Delivery } from '@perennial/store/platform/notification/port';
@@ -88,7 +89,7 @@ const carryOut = async (deps: InboundDeps, message: Shown, decision: Decision): 
   if (decision.action === 'staff') return fromStaff(deps, message, decision);
   const { sender } = decision;
   const customer = sender && (await store.registers.get(vendorScope(message), 'customers', sender.customer));
-  const to = { sender, locale: customer?.locale ?? 'zh-CN' };
+  const to = { sender, locale: readerLocale(customer) };
   if (decision.action === 'ignore')
     return { outcome: 'ignored', ...(decision.no && { ticket: decision.no }) };
   if (decision.action === 'triage' || !customer) {

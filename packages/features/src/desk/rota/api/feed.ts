@@ -9,7 +9,7 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import { msg } from '@perennial/messages/message';
-import type { Locale } from '@perennial/messages/translate';
+import { type Locale, readerLocale } from '@perennial/messages/translate';
 import { declareRoute } from '@perennial/service-kit/may-declare';
 import { route } from '@perennial/service-kit/route';
 import ICAL from 'ical.js';
@@ -99,7 +99,7 @@ export const rotaFeedRoutes: Routes = (app, { store, now }) => {
       throw notFound(msg('rota.noFeed'));
     const { tenant, person = '' } = key;
     const scope: Scope = { tenant, actor: systemActor, requestId: c.var.requestId };
-    const locale = (await store.registers.get(scope, 'people', person))?.locale ?? 'zh-CN';
+    const locale = readerLocale(await store.registers.get(scope, 'people', person));
     const all = await schedules(store, scope, now() - 30 * dayMs, now() + 180 * dayMs);
     const text = calendarOf(all, { tenant, locale, only: file === 'mine.ics' ? person : undefined }, now());
     return c.body(text, 200, { 'Content-Type': 'text/calendar; charset=utf-8', 'Cache-Control': 'no-store' });

@@ -3,7 +3,7 @@
 import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { shorten } from '@perennial/domain/text/rules';
-import type { Locale } from '@perennial/messages/translate';
+import { type Locale, readerLocale } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../../deps.ts';
 import { endSystemTicket, giveSystemCommand } from './end-system-ticket.ts';
 import { moduleOf } from './module-of.ts';
@@ -27,7 +27,7 @@ export type Finding = Pick<OpenRequest, 'site' | 'level' | 'class'> &
 
 export const localeOfSite = async ({ store }: UseCaseDeps, scope: Scope, id: string): Promise<Locale> => {
   const site = await store.registers.get(scope, 'sites', id);
-  return (site && (await store.registers.get(scope, 'customers', site.customer)))?.locale ?? 'zh-CN';
+  return readerLocale(site && (await store.registers.get(scope, 'customers', site.customer)));
 };
 
 /** A new occurrence is added to its cause's ticket, and raises the level if it is more serious. */

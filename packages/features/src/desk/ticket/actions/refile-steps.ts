@@ -10,7 +10,7 @@ import type { TicketEvent } from '@perennial/domain/platform/audit/rules';
 import type { Actor, Scope } from '@perennial/domain/scope/rules';
 import { contextMessages } from '@perennial/messages/desk/ticket-context';
 import { msg } from '@perennial/messages/message';
-import type { Locale } from '@perennial/messages/translate';
+import { type Locale, readerLocale } from '@perennial/messages/translate';
 import { everyItem } from '@perennial/store/every-item';
 import type { UseCaseDeps } from '../../../deps.ts';
 import type { Store } from '../../../store.ts';
@@ -61,7 +61,7 @@ const messageOf = (event: TicketEvent): CommandBodies['messages'] => ({
 });
 
 const localeOf = async ({ deps, scope }: Refiling, { customer }: TicketRecord): Promise<Locale> =>
-  (await deps.store.registers.get(scope, 'customers', customer))?.locale ?? 'zh-CN';
+  readerLocale(await deps.store.registers.get(scope, 'customers', customer));
 
 const channelOf = (name: unknown): (typeof messageChannels)[number] =>
   messageChannels.find((one) => one === name) ?? 'email';

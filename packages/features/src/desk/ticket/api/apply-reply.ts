@@ -5,6 +5,7 @@ import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
 import { commandBodies } from '@perennial/domain/desk/ticket/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { localName } from '@perennial/messages/format/name';
+import { readerLocale } from '@perennial/messages/translate';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
@@ -39,7 +40,7 @@ const fill = async (
     registers.get(scope, 'modules', ticket.module),
     registers.get(scope, 'people', scope.actor.id),
   ]);
-  const locale = customer?.locale ?? 'zh-CN';
+  const locale = readerLocale(customer);
   return fillReply(reply.text, {
     requester: ticket.requester.name,
     agent: agent?.name ?? '',

@@ -7,6 +7,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { dataCsv } from '@perennial/domain/text/csv';
 import { heading, text, wallTime } from '@perennial/feature-kit/report/cells';
+import { xlsxType } from '@perennial/feature-kit/report/tables';
 import { localName } from '@perennial/messages/format/name';
 import { label } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
@@ -130,7 +131,7 @@ const workbookOf = async ([headings = [], ...rows]: Value[][]): Promise<Uint8Arr
 
 const types = {
   csv: 'text/csv; charset=utf-8',
-  xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+  xlsx: xlsxType,
 };
 
 export const exportTableRoute: Routes = (app, { store, now }) => {

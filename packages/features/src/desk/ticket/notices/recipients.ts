@@ -11,6 +11,7 @@ import {
   subscribersIn,
 } from '@perennial/domain/platform/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { readerLocale } from '@perennial/messages/translate';
 import type { Recipient } from '@perennial/store/platform/notification/notify';
 import type { Store } from '../../../store.ts';
 import { namedIn } from './staff.ts';
@@ -73,7 +74,7 @@ export const outsideRecipients = async (
   { contacts, mailsRequester }: Outside,
 ): Promise<NamedRecipient[]> => {
   const { event, record } = row;
-  const locale = contacts?.customer?.locale ?? 'zh-CN';
+  const locale = readerLocale(contacts?.customer);
   switch (audience) {
     case 'requester':
       return [

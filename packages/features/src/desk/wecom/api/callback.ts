@@ -1,4 +1,5 @@
 /** The callback URL of a WeCom app or customer service account. It stores the event and makes no call to WeCom. */
+
 import {
   type CallbackKeys,
   CallbackRefused,
@@ -11,6 +12,7 @@ import { DomainError, notFound } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import { msg } from '@perennial/messages/message';
+import { readerLocale } from '@perennial/messages/translate';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { route } from '@perennial/service-kit/route';
 import type { Context } from 'hono';
@@ -82,7 +84,7 @@ const handle = async (
   if (MsgType === 'event' || !MsgId) return undefined;
   const person = (await memberOf(deps, scope, user))?.person;
   if (MsgType !== 'text')
-    return { MsgType: 'text', Content: mailMessages(person?.locale ?? 'zh-CN')('wecom.textOnly') };
+    return { MsgType: 'text', Content: mailMessages(readerLocale(person))('wecom.textOnly') };
   await store.inbound.accept(tenant, [
     {
       channel: 'wecom',

@@ -1,8 +1,10 @@
 /** A card's button. Acknowledging is all that a card can do: no key leads to a signature or an approval. */
+
 import { setTimeout as wait } from 'node:timers/promises';
 import { may } from '@perennial/domain/platform/access/policy';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { mailMessages } from '@perennial/messages/mail';
+import { readerLocale } from '@perennial/messages/translate';
 import type { IntakeDeps } from '../../../api-deps.ts';
 import { acknowledgeTicket } from '../../paging/actions/acknowledge.ts';
 import { memberOf } from './member.ts';
@@ -43,5 +45,5 @@ export const handleClick = async (
       { tenant: scope.tenant, key },
       'failed to acknowledge: the WeCom ID belongs to no active agent',
     );
-  return result && mailMessages(member?.person.locale ?? 'zh-CN')(`wecom.${result}`);
+  return result && mailMessages(readerLocale(member?.person))(`wecom.${result}`);
 };

@@ -8,6 +8,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { maxFailures, sentCode } from '@perennial/domain/platform/people/sign-in';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
+import { readerLocale } from '@perennial/messages/translate';
 import type { Clerk } from '@perennial/store/platform/identity/port';
 import { notify } from '@perennial/store/platform/notification/notify';
 import { z } from 'zod';
@@ -44,7 +45,7 @@ export const mailCodes = async (deps: Deps, challenge: Challenge): Promise<void>
     const [clerk] = await clerks.find(tenant, challenge.email);
     if (!clerk) continue;
     const { id, name, email, customer } = clerk;
-    const locale = (await customerOf(deps, clerk))?.locale ?? 'zh-CN';
+    const locale = readerLocale(await customerOf(deps, clerk));
     await store.deliveries.queue(
       notify({
         id: `portal-code/${tenant}/${now()}`,

@@ -1,9 +1,9 @@
 import type { Contract } from '@perennial/domain/contracts/contract/rules';
 import { may } from '@perennial/domain/platform/access/policy';
 import type { StoredRecord } from '@perennial/domain/platform/record/define';
-import { type Entry, entryOf, inLocale } from '@perennial/feature-kit/record/entry';
+import { type Entry, entryOf } from '@perennial/feature-kit/record/entry';
 import { localTitle } from '@perennial/messages/format/name';
-import type { Locale } from '@perennial/messages/translate';
+import { inLocale, type Locale } from '@perennial/messages/translate';
 import type { LookupQuery } from '@perennial/store/core/lookup';
 import type { RecordRepository } from '@perennial/store/platform/record/repository';
 import type { Reading } from '../../../hooks.ts';

@@ -2,7 +2,7 @@
 
 import type { NoticeText } from '@perennial/compose/notice';
 import { mailMessages } from '@perennial/messages/mail';
-import type { Locale } from '@perennial/messages/translate';
+import { inLocale, type Locale } from '@perennial/messages/translate';
 import type { Regulation, RegulationTrace } from '../rules.ts';
 
 type Facts = { regulation: Regulation; trace: RegulationTrace };
@@ -14,7 +14,7 @@ export const regulationText = ({ regulation, trace }: Facts, locale: Locale): No
   return {
     subject: t(days > 0 ? 'regulation.upcoming' : 'regulation.inForce', {
       id,
-      title: locale === 'en' ? title.en : title.zh,
+      title: inLocale(title, locale),
       days,
     }),
     text: [

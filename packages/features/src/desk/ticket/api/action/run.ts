@@ -1,7 +1,7 @@
 /** Carries out an action. A preview runs the same function on a stand-in for the workflow. */
 import type { ActionStep } from '@perennial/domain/desk/ticket/action';
 import type { TicketRecord } from '@perennial/domain/desk/ticket/record/rules';
-import type { Locale } from '@perennial/messages/translate';
+import { type Locale, readerLocale } from '@perennial/messages/translate';
 import type { Store } from '../../../../store.ts';
 import { checkCaller, checkOwnFix } from '../check-caller.ts';
 import { type Caller, type Posted, postedOf } from '../posted.ts';
@@ -20,7 +20,7 @@ const commandsOf = async (store: Store, { caller, ticket }: Action, step: Action
   if (step.command !== 'reply') return [postedOf(step.command, step.body)];
   const { scope } = caller;
   const { macro } = step.body;
-  const locale: Locale = (await store.registers.get(scope, 'people', scope.actor.id))?.locale ?? 'zh-CN';
+  const locale: Locale = readerLocale(await store.registers.get(scope, 'people', scope.actor.id));
   return macro === undefined
     ? replyCommands(ticket, step.body, locale)
     : macroCommands(ticket, await findSavedReply(store, scope, macro), step.body, locale);

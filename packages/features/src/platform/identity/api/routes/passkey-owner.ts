@@ -1,8 +1,10 @@
 /** Whose passkeys a request is about: the account of a session that is signed in with every factor. */
+
 import { DomainError } from '@perennial/domain/errors';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { defaultTimeZone } from '@perennial/messages/format/zone';
 import { msg } from '@perennial/messages/message';
+import { readerLocale } from '@perennial/messages/translate';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import type { Cause, KnownSession, PasskeyMail } from '@perennial/store/platform/identity/port';
 import type { Context } from 'hono';
@@ -39,7 +41,7 @@ export const mailOf = async (
   return {
     email: login.email,
     name: known?.name ?? person,
-    locale: known?.locale ?? 'zh-CN',
+    locale: readerLocale(known),
     timeZone: known?.timeZone ?? defaultTimeZone,
   };
 };

@@ -1,7 +1,9 @@
 /** The business totals of the old and the new system, side by side. */
+
 import { Stack, Table, Text } from '@mantine/core';
 import type { ReportTotal, TotalLine } from '@perennial/domain/delivery/migration/report/rules';
 import { groupedDigits, isZeroText } from '@perennial/domain/delivery/migration/value/amount';
+import { inLocale } from '@perennial/messages/translate';
 import { useQuery } from '@tanstack/react-query';
 import { useExplain } from '../../../i18n/explain.ts';
 import { useLocale, useT } from '../../../i18n/hooks.ts';
@@ -30,7 +32,7 @@ const Total = ({
   const { shown, pager } = usePaged(rows.filter(({ group }) => group.length > 0));
   return (
     <Stack gap="xs" mt="lg">
-      <Text fw={600}>{`${t('migration.totals')} · ${locale === 'en' ? en : zh}`}</Text>
+      <Text fw={600}>{`${t('migration.totals')} · ${inLocale({ zh, en }, locale)}`}</Text>
       <Text size="sm">{explain(evidence)}</Text>
       {pager}
       {sum ? (
