@@ -1,9 +1,11 @@
 import { createHash } from 'node:crypto';
 import { requiredCourse } from '@perennial/domain/platform/access/training';
 import { dayAt } from '@perennial/domain/time/china';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { withdrawApproval } from '../../customers/renewal/actions/withdraw.ts';
 import { day, openLearners } from '../../testing/learners.ts';
 import { chooseSettings } from '../../testing/settings.ts';
+import { stepJobs } from '../../testing/step-jobs.ts';
 
 let t: Awaited<ReturnType<typeof openLearners>>;
 beforeAll(async () => {
@@ -14,6 +16,19 @@ afterAll(() => t.close());
 const acme = { audience: { customers: ['acme'], roles: ['business-user'] } };
 const shown = async (no: string, as = 'ann') => (await t.get(as, `documents/${no}`)).json;
 const statesOf = async (no: string, as = 'ann') => (await shown(no, as)).revisions.map(({ state }) => state);
+
+test.each(['recall', 'discard'])('%s withdraws the open approval', async (step) => {
+  const no = await t.draft(acme);
+  await t.post('ann', `documents/${no}/submit`);
+  await t.post('ann', `documents/${no}/${step}`, { reason: 'too early' });
+  const signal = vi.fn();
+  const client = { workflow: { getHandle: () => ({ signal }) } };
+  const deps = { store: t.store, now: () => t.clock.now, client };
+  await stepJobs('offer-withdrawal', deps, (job) => withdrawApproval(deps, job));
+  expect(signal.mock.calls.map(([, command]) => command)).toMatchObject([
+    { id: `withdraw:${no}.review.1`, body: { reason: '该版本已撤回或放弃，无须再签署。' } },
+  ]);
+});
 
 test('a revision needs a review and an approval by two people who did not write it', async () => {
   const no = await t.draft(acme);

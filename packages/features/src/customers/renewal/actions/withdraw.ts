@@ -73,6 +73,11 @@ export const withdrawOffers: typeof withdrawOpenOffer = async (store, scope, con
   }
 };
 
+const reasons: Partial<Record<string, 'reportWithdrawal' | 'documentWithdrawal'>> = {
+  'quarterly-report': 'reportWithdrawal',
+  'document': 'documentWithdrawal',
+};
+
 /** The job's id is the approval's number. */
 export const withdrawApproval = async (
   { store, client, now }: Pick<JobDeps, 'store' | 'client' | 'now'>,
@@ -83,7 +88,7 @@ export const withdrawApproval = async (
   if (approval?.state === 'pending') {
     const { customer = '' } = approval;
     const { locale = 'zh-CN' } = (await store.registers.get(scope, 'customers', customer)) ?? {};
-    const reason = approval.record.type === 'quarterly-report' ? 'reportWithdrawal' : 'withdrawal';
+    const reason = reasons[approval.record.type] ?? 'withdrawal';
     await signalWithdrawal({ client, now }, approval, renewalMessages(locale)(reason));
   }
   await store.jobs.finish('offer-withdrawal', job);

@@ -72,6 +72,7 @@ export const texts = {
     'Because the fee rises, the customer’s owner is asked by mail to confirm it, until you attach the signed paper to the new contract.',
   'reviewOffer': 'Renewal offered in annual review {no}',
   'reportWithdrawal': 'The report was sent to the customer, and no longer needs signatures.',
+  'documentWithdrawal': 'The revision was recalled or discarded, and no longer needs your signature.',
   'mail.confirmed': '{customer} has confirmed the renewal',
   'mail.refused': '{customer} has refused the renewal',
   'mail.expired': '{customer} has not answered about the renewal',

@@ -69,6 +69,7 @@ export const texts = {
     '因年服务费上涨，客户负责人会收到确认邮件。在新合同中上传签字盖章的合同后，确认请求即自动撤回。',
   'reviewOffer': '年度评估报告 {no} 已提出续约方案',
   'reportWithdrawal': '报告已直接发给客户，无须再签署。',
+  'documentWithdrawal': '该版本已撤回或放弃，无须再签署。',
   'mail.confirmed': '{customer}已确认续约',
   'mail.refused': '{customer}未同意续约',
   'mail.expired': '{customer}逾期未确认续约',

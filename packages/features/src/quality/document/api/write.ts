@@ -86,10 +86,19 @@ export const writeRoutes: Routes = (app, deps) => {
         const found = await followDocument(deps, scope, stored);
         const record = await next(found, body, { by: scope.actor.id, at: now(), note: reason }, scope);
         const changes = changesOf(audited(found), audited(record));
-        const saved = await store.documents.update(scope, found.no, (old) => {
-          requireRev(old, found.rev);
-          return { record, action, changes, ...(reason && { reason }) };
-        });
+        const saved = await store.documents.update(
+          scope,
+          found.no,
+          (old) => {
+            requireRev(old, found.rev);
+            return { record, action, changes, ...(reason && { reason }) };
+          },
+          async (session) => {
+            const abandoned = record.recalls > found.recalls && latestOf(found).submission?.waitsFor;
+            if (abandoned)
+              await store.jobs.queue(session, 'offer-withdrawal', { tenant: scope.tenant, id: abandoned });
+          },
+        );
         const document = await followDocument(deps, scope, saved ?? found);
         if (permission === 'document.control') await distribute(deps, scope, found.no);
         return respond((await documentViewer(deps, scope))(document));

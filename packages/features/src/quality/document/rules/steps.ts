@@ -102,7 +102,7 @@ export const submit = (
 export const giveBack = (old: Document, stamp: Stamp): Document =>
   step(old, 'return', stamp, { submission: undefined });
 
-/** An approval cannot be cancelled, so the next one needs another gate. */
+/** The open approval is withdrawn by a job, which may run later, so the next one needs another gate. */
 const abandoning = (old: Document): Document =>
   latestOf(old).submission?.waitsFor === undefined ? old : { ...old, recalls: old.recalls + 1 };
 
