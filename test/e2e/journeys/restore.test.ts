@@ -32,10 +32,11 @@ const call = async (as: DemoKeyName, path: string, body?: object) => {
   });
   return { status: response.status, text: await response.text() };
 };
-const open = async (as: DemoKeyName, site: string): Promise<string> => {
+const open = async (as: DemoKeyName, site: string, more = {}): Promise<string> => {
   const facts = { module: 'inventory', impact: 'site', urgency: 'critical', requester: { name: 'Li Wei' } };
-  return JSON.parse((await call(as, '', { ...facts, site, title: `At ${site}`, description: 'down' })).text)
-    .no;
+  return JSON.parse(
+    (await call(as, '', { ...facts, ...more, site, title: `At ${site}`, description: 'down' })).text,
+  ).no;
 };
 const write = (as: DemoKeyName, no: string, text: string) =>
   vi.waitFor(async () => expect(await call(as, `/${no}/messages`, { text })).toMatchObject({ status: 200 }), {
@@ -98,4 +99,20 @@ test('a backup of the running stack restores into an empty folder, given only th
   using temporal = new DatabaseSync(join(empty, 'temporal.db'));
   const workflows = temporal.prepare('SELECT workflow_id AS id FROM current_executions').all();
   expect(workflows.map(({ id }) => id)).toContain('ticket/demo-vendor/T-1002');
+});
+
+test('reconcile fails while an item needs a person', async () => {
+  const restore = await snapshot(stack.ready.mongodb);
+  const uploaded = await fetch(`${stack.ready.intake}/v1/attachments?name=log.txt`, {
+    method: 'POST',
+    headers: { 'Authorization': `Bearer ${stack.ready.keys?.customer}`, 'Content-Type': 'text/plain' },
+    body: 'lost with the restore',
+  });
+  const { sha256 } = await uploaded.json();
+  await write('customer', await open('customer', 'acme-shanghai', { attachments: [sha256] }), 'see the log');
+  await restore();
+  await expect(perennial(['reconcile', '--data', stack.dir])).rejects.toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining(`attachment ${sha256} is lost`),
+  });
 });

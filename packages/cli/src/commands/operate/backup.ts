@@ -61,8 +61,9 @@ export const addBackup: AddCommands = (program, cli) => {
     .option('--vendor <id>')
     .action(async ({ dryRun = false, vendor }) => {
       const { reconcileCommand, reconcileLines } = await import('@perennial/operator/reconcile/command');
-      cli.printResult(await reconcileCommand({ ...runOptions(cli), dryRun, tenant: vendor }), (result) =>
-        reconcileLines(result).join('\n'),
-      );
+      const result = await reconcileCommand({ ...runOptions(cli), dryRun, tenant: vendor });
+      cli.printResult(result, () => reconcileLines(result).join('\n'));
+      const count = result.unresolved.length;
+      if (count > 0) throw failure(t('operate.unresolved', { count }));
     });
 };

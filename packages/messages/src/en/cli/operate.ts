@@ -5,6 +5,7 @@ export const operate = {
   'operate.confirmRestore': 'Replace the current data with the backup of {takenAt}? [y/N]',
   'operate.secretAccessKey': 'Secret access key: ',
   'operate.damagedFiles': 'Missing or corrupted attachments: {count}. Restore them from an earlier backup.',
+  'operate.unresolved': 'Unresolved items: {count}. Each is listed with what to do.',
   'operate.incompleteBackup':
     'The backup is incomplete. Attachments that the bucket did not serve: {count}. Back up again once it is reachable.',
   'operate.notRestored': 'Nothing was restored.',

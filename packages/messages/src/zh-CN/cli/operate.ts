@@ -8,6 +8,7 @@ export const operate = {
   'operate.confirmRestore': '是否用 {takenAt} 的备份替换当前数据？[y/N]',
   'operate.secretAccessKey': '访问密钥（Secret Access Key）：',
   'operate.damagedFiles': '有 {count} 个附件丢失或损坏，请从较早的备份恢复。',
+  'operate.unresolved': '有 {count} 项未解决，请按所列说明处理。',
   'operate.incompleteBackup': '备份不完整：有 {count} 个附件无法从存储桶读取。请在存储桶恢复后重新备份。',
   'operate.notRestored': '未恢复任何数据。',
   'operate.invitation': '请在浏览器中打开并设置密码。链接仅可使用一次，有效期至 {time}',
