@@ -156,7 +156,7 @@ test.each<[string, Record<string, string>, Record<string, string>, string]>([
     { smtp: 'failed' },
     'login in SMTP_URL',
   ],
-  ['no SMTP_URL', { SMTP_URL: '' }, { smtp: 'failed' }, 'is not set'],
+  ['no SMTP_URL', { SMTP_URL: '' }, { smtp: 'unknown' }, 'is not set here'],
 ])('%s is reported with a remedy', async (_, env, expected, text) => {
   const report = await run(env);
   expect(problems(report)).toEqual(expected);
