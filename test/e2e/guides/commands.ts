@@ -10,10 +10,10 @@ export const shellBlocks = (page) =>
 
 /** The first match with `page: command` decides, so a new guide belongs to the last journey. */
 const journeys = {
-  'new-vendor': /^(getting-started|connect-a-mailbox|vendor-settings|back-up-and-restore):/,
   'demo': /^demo:/,
-  'migration': /^(live-cutover:|roll-back: perennial migrate)/,
-  'upgrade': /^(connect-your-erp|upgrade-a-site|roll-back):/,
+  'migration': /^(live-cutover:|(roll-back|back-up-and-restore): perennial migrate)/,
+  'upgrade': /^(connect-your-erp:|upgrade-a-site:|roll-back:|back-up-and-restore: perennial upgrade)/,
+  'new-vendor': /^(getting-started|connect-a-mailbox|vendor-settings|back-up-and-restore):/,
   'manual-upgrade': /^upgrade-by-hand:/,
   'office': /^/,
 };

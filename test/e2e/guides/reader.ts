@@ -6,6 +6,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { nextCode } from '@perennial/devstack/demo/login';
 import { environment } from '@perennial/devstack/env';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { contextOf, withClient } from '@perennial/store/core/bulk-client';
+import { holdRun } from '@perennial/store/platform/flow/restore-hold';
 import { cliPath } from '@perennial/testkit/programs';
 import { startStack } from '@perennial/testkit/stack/start';
 import { expect, onTestFinished } from 'vitest';
@@ -102,6 +105,12 @@ export const openReader = async (journey, serviceEnv = {}) => {
       await terminal.signIn();
       return terminal;
     },
+    /** Pauses an open run, as a restore does. */
+    hold: (tenant, kind, no) =>
+      withClient(stack.ready.mongodb, (db) => {
+        const scope = { tenant, actor: systemActor, requestId: 'restore' };
+        return holdRun(contextOf(db), scope, { kind, no, hold: { backupAt: Date.now() } });
+      }),
     expectAllFollowed: () => expect(left).toEqual([]),
   };
 };

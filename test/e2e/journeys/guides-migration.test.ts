@@ -25,6 +25,9 @@ test('a live system is cut over, and rolled back with a later write', { timeout:
   const plan = parse(await readFile(join(reader.cwd, 'plan.yaml'), 'utf8'));
   await reader.write('plan.yaml', stringify({ ...plan, cutover: { ...plan.cutover, countdownMs: '1s' } }));
   await follow('migrate start');
+  await reader.hold('huaxin', 'migration', 'M-1001');
+  await lead.eventually('migrate show M-1001').toMatchObject({ state: 'paused' });
+  await lead.follow('back-up-and-restore', 'migrate resume', { own: { 'M-1004': 'M-1001' } });
   for (const gate of ['load', 'go-no-go'])
     for (const signer of [qa, owner]) await signer.sign(`M-1001.${gate}.1`);
   await expect.poll(() => lead.shell('perennial migrate show M-1001')).toContain('migrate cutover M-1001');

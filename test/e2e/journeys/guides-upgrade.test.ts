@@ -70,10 +70,13 @@ const drill = async (erp, { write }, { lead, owner }) => {
   expect(await follow('drill list')).toContain('DR-1001');
 };
 
-const upgrade = async (erp, { write }, { lead, qa, owner }) => {
+const upgrade = async (erp, { write, hold }, { lead, qa, owner }) => {
   await write('8.3.sql', 'UPDATE stock SET quantity = quantity + 1');
   await lead.shell('tar -czf erp-8.3.tgz 8.3.sql');
   await lead.follow('upgrade-a-site', 'upgrade new');
+  await hold('huaxin', 'upgrade', 'U-1001');
+  await lead.eventually('upgrade show U-1001').toMatchObject({ state: 'paused' });
+  await lead.follow('back-up-and-restore', 'upgrade resume', { own: { 'U-1002': 'U-1001' } });
   for (const signer of [qa, owner]) await signer.sign('U-1001.plan.1');
   await lead.eventually('upgrade show U-1001').toMatchObject({ state: 'closed' });
   expect(await erp.versionOf('production')).toBe('8.3');
