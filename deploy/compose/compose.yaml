@@ -15,7 +15,7 @@ x-container: &container
 
 x-perennial: &perennial
   <<: *container
-  image: ${PERENNIAL_IMAGE:-perennial:0.4.0}
+  image: ${PERENNIAL_IMAGE:-perennial:0.5.0}
   # The image is in no public registry, so a missing one must fail instead of being looked up there.
   pull_policy: ${PERENNIAL_PULL_POLICY:-never}
   platform: linux/amd64

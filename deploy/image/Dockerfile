@@ -1,11 +1,11 @@
 # In the root of a checkout:
-#   npm pack && docker build -f deploy/image/Dockerfile -t perennial:0.4.0 .
+#   npm pack && docker build -f deploy/image/Dockerfile -t perennial:0.5.0 .
 # For linux/amd64: the browser that prints PDFs is built for it alone.
 ARG NODE_IMAGE=node:26.15.1-bookworm-slim
 
 FROM --platform=linux/amd64 ${NODE_IMAGE} AS install
 ARG NPM_CONFIG_REGISTRY=https://registry.npmjs.org/
-ARG VERSION=0.4.0
+ARG VERSION=0.5.0
 COPY deploy/image/install.sh perennial-${VERSION}.tgz /build/
 RUN sh /build/install.sh /build/perennial-${VERSION}.tgz /opt/perennial
 
