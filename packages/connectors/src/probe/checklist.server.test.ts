@@ -118,3 +118,24 @@ test.skipIf(mariadbMissing)('the default checklist runs on MariaDB', async () =>
   expect(judgeTableGrowth(growth, await run(growth.probe)).sizes).toEqual([{ table: 'lot', bytes: 16_384 }]);
   expect((await run(databaseSize.postgresql)).value).toBe(16_384);
 });
+
+test.skipIf(mariadbMissing)(
+  'the default grants on test count only for a site in such a database',
+  async () => {
+    const server = await startMariadb(['--skip-log-bin']);
+    const admin = await mysql.createConnection({ uri: server.url(), multipleStatements: true });
+    onTestFinished(async () => {
+      await admin.end();
+      await server.stop();
+    });
+    await admin.query(`CREATE DATABASE erp; CREATE DATABASE test_erp;
+    GRANT SELECT, INSERT ON test.* TO PUBLIC; GRANT SELECT, INSERT ON ${'`test\\_%`'}.* TO PUBLIC;
+    GRANT SELECT ON erp.* TO reader IDENTIFIED BY 'p', later IDENTIFIED BY 'p'`);
+    const run = (user, database) =>
+      runAs(user, server.url(database), { ...databaseSize.mysql, query: 'SELECT 1' });
+    expect(await run('reader', 'erp')).toMatchObject({ value: 1 });
+    expect((await run('reader', 'test_erp')).evidence).toMatch(/INSERT ON `test.*`\.\* TO PUBLIC/);
+    await admin.query('GRANT DELETE ON erp.* TO PUBLIC');
+    expect((await run('later', 'erp')).evidence).toContain('DELETE ON `erp`.* TO PUBLIC');
+  },
+);

@@ -7,8 +7,15 @@ import type { Reader, Row } from './reader.ts';
 
 const reading = /^(?:USAGE|SELECT|SHOW VIEW|SHOW DATABASES|PROCESS|REPLICATION CLIENT|\w+ MONITOR)$/;
 
-const privilegesIn = (grant: string): string[] =>
-  /^GRANT (.+?) ON /.exec(grant.replace(/ \(.*?\)/g, ''))?.[1]?.split(', ') ?? [];
+/** `mariadb-install-db` lets everybody write to `test` and `test_…`, which matters only if the site's database is one of them. */
+const defaultGrant = / ON `test(?:\\_%)?`\.\* TO PUBLIC$/;
+
+/** Such as `INSERT ON erp.*`, without the account, which a password's hash may follow. */
+const writingIn = (grant: string): string[] => {
+  const [, privileges, object] = /^GRANT (.+?) ON (.+?) TO /.exec(grant.replace(/ \(.*?\)/g, '')) ?? [];
+  const writing = privileges?.split(', ').filter((one) => !reading.test(one)) ?? [];
+  return writing.map((one) => `${one} ON ${object}${grant.endsWith(' TO PUBLIC') ? ' TO PUBLIC' : ''}`);
+};
 
 const textOf = (cell: unknown): string | null => {
   if (cell === null) return null;
@@ -70,9 +77,11 @@ export const mysqlReader = async (
   await run('SET SESSION TRANSACTION READ ONLY');
   return {
     writePrivilege: async () => {
-      const found = (await run('SHOW GRANTS'))
-        .flatMap(([grant]) => privilegesIn(grant ?? ''))
-        .find((one) => !reading.test(one));
+      const isTest = /^test(?:_|$)/i.test((await run('SELECT DATABASE()'))[0]?.[0] ?? '');
+      const [found] = (await run('SHOW GRANTS'))
+        .map(([grant]) => grant ?? '')
+        .filter((grant) => isTest || !defaultGrant.test(grant))
+        .flatMap(writingIn);
       return found && `has the privilege ${found}`;
     },
     read: async (query, values, limit) => {
