@@ -67,6 +67,7 @@ const askForReview = async (
         title: `${ticket?.no ?? ''} ${headlineOf(message)}`.trim(),
       }),
       text: mailMessages(locale)('inbound.reviewText', { minutes: outageReviewMs / 60_000 }),
+      path: '/triage',
     }),
   });
   return { triage: inReview(message), notices };

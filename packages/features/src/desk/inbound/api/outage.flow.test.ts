@@ -90,7 +90,9 @@ test('a doubtful mail opens a ticket, asks a person at once, and pages if nobody
     outcome: 'opened',
     triage: { reason: 'maybeOutage', dueAt: clock.now + 10 * minute },
   });
-  expect(await box.deliveries('inbound-review')).toMatchObject([{ recipient: 'boss' }]);
+  expect(await box.deliveries('inbound-review')).toMatchObject([
+    { recipient: 'boss', payload: { path: '/triage' } },
+  ]);
   expect(await pagings(unseen.ticket)).toEqual([]);
   await box.li.post(`/tickets/${seen.ticket}/acknowledge`);
   await box.li.post(`/inbound/${dismissed.id}/dismiss`, { reason: 'one printer' });
