@@ -74,13 +74,15 @@ export const databaseSize: BuiltInQuery = {
   mysql: sql(`SELECT sum(data_length + index_length) FROM ${mysqlTables}`, 1),
 };
 
+export const noJobHistory = 'MySQL keeps no history of its events. Query the job table of the ERP instead.';
+
 export const failedJobs: BuiltInQuery = {
   postgresql: sql(`SELECT count(*) FILTER (WHERE status = 'failed'), NULL FROM cron.job_run_details
 WHERE coalesce(start_time, end_time, now()) > now() - interval '30 days'
 HAVING count(*) > 0 AND NOT row_security_active('cron.job_run_details')
 UNION ALL SELECT NULL, format('Row security hides the jobs of other roles. Run ALTER ROLE %I BYPASSRLS, or query a view.', current_user)
 WHERE row_security_active('cron.job_run_details')`),
-  mysql: sql("SELECT NULL, 'MySQL keeps no history of its events. Query the job table of the ERP instead.'"),
+  mysql: sql(`SELECT NULL, '${noJobHistory}'`),
   earlier: sql(`SELECT count(*) FILTER (WHERE status = 'failed') FROM cron.job_run_details
 WHERE start_time > now() - interval '30 days' HAVING count(*) > 0`),
 };

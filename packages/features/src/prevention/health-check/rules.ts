@@ -84,6 +84,7 @@ export const itemNotes = [
   'nearlyFull',
   'sinceReset',
   'sinceCheck',
+  'noJobHistory',
 ] as const;
 
 export type ItemResult = Pick<ChecklistItem, 'id' | 'name' | 'min' | 'max' | 'unit'> & {

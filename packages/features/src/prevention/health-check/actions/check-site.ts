@@ -2,7 +2,7 @@
 
 import { noConnection, notSigned } from '@perennial/connectors/gateway/check';
 import { siteVersions } from '@perennial/domain/delivery/fleet/versions';
-import { builtInOf, slowQueries } from '@perennial/domain/prevention/probe/built-in-queries';
+import { builtInOf, noJobHistory, slowQueries } from '@perennial/domain/prevention/probe/built-in-queries';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import { everyItem } from '@perennial/store/every-item';
@@ -35,6 +35,7 @@ const withSetupNote = (verdict: Verdict): Verdict => {
   for (const [note, text] of [
     ['noConnection', noConnection],
     ['notSigned', notSigned],
+    ['noJobHistory', noJobHistory],
   ] as const) {
     const evidence = verdict.evidence.filter((line) => !line.includes(text));
     if (evidence.length < verdict.evidence.length) return { ...verdict, note, evidence };

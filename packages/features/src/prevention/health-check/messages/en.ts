@@ -155,6 +155,7 @@ export const texts = {
   'unit.min': '{value} min',
   'unit.s': '{value} s',
   'note.nearlyFull': 'Nearly at its limit',
+  'note.noJobHistory': 'MySQL keeps no history of its events, so this needs a query of the ERP’s job table',
   'note.sinceReset': 'Mean since the database last reset its statistics',
   'note.sinceCheck': 'Mean since the check of {date}',
   'summary.checked': 'Sites checked: {sites}. Items that passed: {passed} of {all}.',

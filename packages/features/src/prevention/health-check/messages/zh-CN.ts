@@ -153,6 +153,7 @@ export const texts = {
   'unit.min': '{value} 分钟',
   'unit.s': '{value} 秒',
   'note.nearlyFull': '接近上限',
+  'note.noJobHistory': 'MySQL 不保存定时事件的执行记录，须改为查询 ERP 的任务表',
   'note.sinceReset': '数据库上次重置统计以来的平均值',
   'note.sinceCheck': '{date} 巡检以来的平均值',
   'summary.checked': '巡检 {sites} 个站点，共 {all} 个检查项，其中 {passed} 项正常。',

@@ -24,6 +24,7 @@ test.each([
     { outcome: 'failed', value: 3_000, date: '2026-01-01' },
   ],
   ['has been tuned', [100, 500_000], [200, 501_000], { outcome: 'passed', value: 10 }],
+  ['takes no time', [100, 0], [200, 0], { outcome: 'passed', evidence: [] }],
   ['was reset', [100, 1_000], [10, 20_000], { outcome: 'failed', value: 2_000 }],
   ['has not run', [100, 1_000], [100, 1_000], { outcome: 'inconclusive' }],
 ])('a statement that %s since the last check', (_, then, now, verdict) => {

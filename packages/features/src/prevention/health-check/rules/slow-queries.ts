@@ -34,7 +34,7 @@ export const judgeSlowQueries = (
   const verdict = within(
     slowest.ms,
     item,
-    means.slice(0, 5).map(({ ms, text }) => `${ms} · ${text}`),
+    means.slice(0, 5).flatMap(({ ms, text }) => (ms > 0 ? `${ms} · ${text}` : [])),
   );
   return { ...verdict, note: before ? 'sinceCheck' : 'sinceReset', date: before?.date, counters };
 };
