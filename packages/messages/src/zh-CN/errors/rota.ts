@@ -7,7 +7,7 @@ export const rota = {
   'rota.past': '该时段已经结束。',
   'rota.tooFar': '时段须在一年内结束。',
   'rota.tooMany': '每个值班表最多有 {max} 条尚未结束的替班。',
-  'rota.notYours': '您只能转交、调换自己的班次，或接替所在值班表的班次。其他调整请联系主管。',
+  'rota.notYours': '您只能转交、调换自己的班次，或接替所在值班表的班次。其他调整请联系组长。',
   'rota.samePerson': '请选择两位不同人员的班次。',
   'rota.notOnCall': '{person} 并非在 {from} 至 {to} 全程值班，请刷新排班后重试。',
   'rota.noOverride': '该替班已不存在，请刷新排班。',
