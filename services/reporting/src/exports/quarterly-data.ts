@@ -57,12 +57,13 @@ export const quarterlyData =
     { store }: { store: Pick<Store, 'quarterlyReports' | 'exports' | 'reportStanding'> },
   ): Handler<{ Variables: { scope: Scope } }> =>
   async (c) => {
-    const { contract, period, lang } = readQuery(c, query);
+    const asked = readQuery(c, query);
+    const { contract, period, lang } = asked;
     const stored = await loadQuarterly(store, c.var.scope, { contract, period });
     const { hash, report } = stored;
     const fmt = formatter(lang, report.contract.timeZone, report.names);
     const notice = noticeLines(await quarterlyStanding(store, c.var.scope, stored, period), lang);
-    const { bytes, rows } = await make[format](stored, { contract, period, lang }, fmt, notice);
+    const { bytes, rows } = await make[format](stored, asked, fmt, notice);
     const { customer } = report.contract;
     const noted = { what: 'quarterly-report', of: `${contract}.${period}`, rows, customer } as const;
     return sendBytes(c, bytes, { noted, format, lang, hash }, types[format], store);
