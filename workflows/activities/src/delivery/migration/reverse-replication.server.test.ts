@@ -89,9 +89,9 @@ test('a rollback names the tables and columns outside the plan in which somethin
   ]);
   await run.pass('applyReverse');
   await run.pass('verifyReverse');
-  await fresh.run('INSERT INTO setting VALUES (2)');
+  await fresh.run('INSERT INTO setting VALUES (2)', 'UPDATE part SET price = 4 WHERE id = 3');
   expect((await run.step('verifyReverse')).findings).toMatchObject([
-    { evidence: expect.stringContaining('(4): account, part.address, part.state, setting.') },
+    { evidence: expect.stringContaining('(5): account, part.address, part.price, part.state, setting.') },
   ]);
 });
 

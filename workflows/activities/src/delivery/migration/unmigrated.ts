@@ -59,14 +59,11 @@ export const checkUnmigrated = async (run: OpenRun): Promise<StepResult> => {
   return resultOf(changed);
 };
 
-/**
- * During the freeze, for what users saved after the notice to stop. It reads neither the migrated tables nor those that the
- * first check has named, which may be large.
- */
+/** During the freeze, for what users saved after the notice to stop. It skips what the first check has named. */
 export const recheckUnmigrated = async (run: OpenRun): Promise<StepResult> => {
   const baseline = await baselineOf(run.target, run.run);
   if (!baseline) return passed();
-  const { migrated, changed = [] } = baseline;
-  const late = await changedSince(run, baseline, [...migrated.map(([table]) => table), ...changed]);
+  const { changed = [] } = baseline;
+  const late = await changedSince(run, baseline, changed);
   return resultOf(late.length === 0 ? [] : [...changed, ...late]);
 };

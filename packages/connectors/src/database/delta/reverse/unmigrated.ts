@@ -32,7 +32,7 @@ export const unmigratedDigests = async (
     const written = writtenColumns.get(table);
     const parts = written
       ? columns.flatMap(({ column, entered }) =>
-          entered === undefined || written.includes(column)
+          entered === undefined || written.includes(column) || skipped.includes(`${table}.${column}`)
             ? []
             : { name: `${table}.${column}`, hash: entered },
         )
