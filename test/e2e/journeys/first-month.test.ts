@@ -75,9 +75,9 @@ test('the import promises only what the vendor ticks', { timeout }, async () => 
 test('the founder meets at most 25 places to go, and reaches the rest', { timeout }, async () => {
   const page = await world.visits.open('/inbox');
   const places = new Set();
-  for (const area of ['服务台', '客户', '交付', '设置']) {
+  for (const area of ['服务台', '客户', '交付', '系统管理']) {
     await menuEntry(page, area).click();
-    await page.getByRole('navigation', { name: area === '设置' ? '系统管理' : area, exact: true }).waitFor();
+    await page.getByRole('navigation', { name: area, exact: true }).waitFor();
     const entries = await page
       .locator('nav :is(a, button)')
       .evaluateAll((all) => all.map((one) => one.href ?? one.textContent));

@@ -81,7 +81,6 @@ export const common = {
   'page.customers': 'Customers',
   'page.monitoring': 'Monitoring',
   'page.delivery': 'Delivery',
-  'page.settings': 'Settings',
   'page.support': 'Support',
   'page.systems': 'My systems',
   'page.learning': 'Help and training',

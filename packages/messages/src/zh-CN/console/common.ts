@@ -84,7 +84,6 @@ export const common = {
   'page.customers': '客户',
   'page.monitoring': '运行监控',
   'page.delivery': '交付',
-  'page.settings': '设置',
   'page.support': '工单与支持',
   'page.systems': '我的系统',
   'page.learning': '帮助与培训',

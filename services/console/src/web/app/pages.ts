@@ -100,7 +100,7 @@ const staffMenu = [
   ],
   ['knowledge', IconBook, ['knowledge']],
   ['training', IconCertificate, ['training']],
-  ['settings', IconSettings, ['admin', 'savedReplies']],
+  ['admin', IconSettings, ['admin', 'savedReplies']],
 ] as const;
 
 const portalMenu = [
