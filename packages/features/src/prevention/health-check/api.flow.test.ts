@@ -1,6 +1,9 @@
+import { noConnection, notSigned } from '@perennial/connectors/gateway/check';
 import { textHash } from '@perennial/domain/platform/hash/text';
+import { noJobHistory } from '@perennial/domain/prevention/probe/built-in-queries';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openPreventive } from '../../testing/preventive.ts';
+import { checkSite } from './actions/check-site.ts';
 import { escalateMissedChecks, openDueHealthCheck } from './actions/due.ts';
 import { stepHealthCheck } from './actions/step.ts';
 import { reportText } from './rules/report.ts';
@@ -117,3 +120,13 @@ test('a due check opens once, also beyond the entitlement, and a missed one is e
   expect(await escalate(due + 5 * day)).toEqual(['lei']);
   expect(await escalate(due + 9 * day)).toEqual(['lei']);
 });
+
+test.each(Object.entries({ noConnection, notSigned, noJobHistory }))(
+  'missing set-up is the note %s, without the probe’s English text',
+  async (note, evidence) => {
+    const [check] = (await t.store.healthChecks.list(t.scope, { state: 'running' })).items;
+    const deps = { ...t.deps, runCheck: async () => ({ outcome: 'refused', evidence }) };
+    const { items } = await checkSite(deps, t.scope, check, check.sites[0]);
+    expect(items.find(({ id }) => id === 'failed-jobs')).toMatchObject({ note, evidence: [] });
+  },
+);
