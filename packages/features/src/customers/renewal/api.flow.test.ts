@@ -1,13 +1,13 @@
 import { serve } from '@perennial/cli/testing/serve';
 import { terminal } from '@perennial/cli/testing/terminal';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { withdrawApproval } from '../../platform/approval/actions/withdraw.ts';
 import { february, openFebruary } from '../../testing/february.ts';
 import { stepJobs } from '../../testing/step-jobs.ts';
 import { aBody } from '../../testing/tenant.ts';
 import { stepYear } from '../contract-year/actions/step.ts';
 import { coverTicket } from './actions/cover.ts';
 import { followRenewal } from './actions/follow.ts';
-import { withdrawApproval } from './actions/withdraw.ts';
 
 let t: Awaited<ReturnType<typeof openFebruary>>;
 beforeEach(async () => {

@@ -1,7 +1,7 @@
 import { defineJobs } from '../../background.ts';
+import { withdrawApproval } from '../../platform/approval/actions/withdraw.ts';
 import { coverTicket } from './actions/cover.ts';
 import { followRenewal } from './actions/follow.ts';
-import { withdrawApproval } from './actions/withdraw.ts';
 import { meta } from './meta.ts';
 
 export const jobs = defineJobs(meta, {

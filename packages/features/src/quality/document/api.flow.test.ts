@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { requiredCourse } from '@perennial/domain/platform/access/training';
 import { dayAt } from '@perennial/domain/time/china';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { withdrawApproval } from '../../customers/renewal/actions/withdraw.ts';
+import { withdrawApproval } from '../../platform/approval/actions/withdraw.ts';
 import { day, openLearners } from '../../testing/learners.ts';
 import { chooseSettings } from '../../testing/settings.ts';
 import { stepJobs } from '../../testing/step-jobs.ts';

@@ -16,6 +16,9 @@ export const signer = {
   'grant': 'Grant a role',
   'askAdministrator': 'Ask the vendor’s administrator to grant the role.',
   'reviewer': 'Role that signs the report',
+  'withdrawn.renewal': 'This renewal no longer needs your answer.',
+  'withdrawn.quarterly-report': 'The report was sent to the customer, and no longer needs signatures.',
+  'withdrawn.document': 'The revision was recalled or discarded, and no longer needs your signature.',
   'mail.subject': 'Nobody can sign: {title}',
   'mail.text':
     'The approval “{title}” cannot be completed. An administrator can grant the role under Administration > People.',

@@ -17,6 +17,9 @@ export const signer = {
   'grant': '前往授予角色',
   'askAdministrator': '请联系服务商管理员授予该角色。',
   'reviewer': '报告签署角色',
+  'withdrawn.renewal': '此续约确认已撤回，无须处理。',
+  'withdrawn.quarterly-report': '报告已直接发给客户，无须再签署。',
+  'withdrawn.document': '该版本已撤回或放弃，无须再签署。',
   'mail.subject': '无人可签署：{title}',
   'mail.text': '审批“{title}”目前无法完成。请管理员在“系统管理 > 人员”中授予该角色。',
 } satisfies Translation<typeof en>;

@@ -1,14 +1,10 @@
 /** Ends offers, and the approvals that would otherwise keep reminding the owner of them. */
 
 import { DomainError } from '@perennial/domain/errors';
-import { type Job, type JobProgress, jobDone } from '@perennial/domain/platform/background/rules';
-import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Session } from '@perennial/store/core/transaction';
-import type { JobDeps } from '../../../background.ts';
-import { signalWithdrawal } from '../../../platform/approval/actions/withdraw.ts';
 import type { Store } from '../../../store.ts';
-import { renewalMessages } from '../messages.ts';
 import type { Renewal } from '../records.ts';
 import { showInReview } from './show-in-review.ts';
 
@@ -71,26 +67,4 @@ export const withdrawOffers: typeof withdrawOpenOffer = async (store, scope, con
       (session, record) => queueWithdrawal(store, session, { ...record, approval: record.choice?.approval }),
     );
   }
-};
-
-const reasons: Partial<Record<string, 'reportWithdrawal' | 'documentWithdrawal'>> = {
-  'quarterly-report': 'reportWithdrawal',
-  'document': 'documentWithdrawal',
-};
-
-/** The job's id is the approval's number. */
-export const withdrawApproval = async (
-  { store, client, now }: Pick<JobDeps, 'store' | 'client' | 'now'>,
-  job: Job,
-): Promise<JobProgress> => {
-  const scope = vendorOf({ tenant: job.tenant, requestId: job.id });
-  const approval = await store.approvals.get(scope, job.id);
-  if (approval?.state === 'pending') {
-    const { customer = '' } = approval;
-    const { locale = 'zh-CN' } = (await store.registers.get(scope, 'customers', customer)) ?? {};
-    const reason = reasons[approval.record.type] ?? 'withdrawal';
-    await signalWithdrawal({ client, now }, approval, renewalMessages(locale)(reason));
-  }
-  await store.jobs.finish('offer-withdrawal', job);
-  return jobDone;
 };

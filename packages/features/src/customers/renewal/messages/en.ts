@@ -67,12 +67,9 @@ export const texts = {
   'summary.backdated': 'The service and the fee count from {from}, which has passed.',
   'summary.refusal': 'The contract is not renewed on these terms. Its last day is {to}.',
   'summary.paperRefusal': 'The new contract shows your objection, and applies until we change it.',
-  'withdrawal': 'This renewal no longer needs your answer.',
   'paperRise':
     'Because the fee rises, the customer’s owner is asked by mail to confirm it, until you attach the signed paper to the new contract.',
   'reviewOffer': 'Renewal offered in annual review {no}',
-  'reportWithdrawal': 'The report was sent to the customer, and no longer needs signatures.',
-  'documentWithdrawal': 'The revision was recalled or discarded, and no longer needs your signature.',
   'mail.confirmed': '{customer} has confirmed the renewal',
   'mail.refused': '{customer} has refused the renewal',
   'mail.expired': '{customer} has not answered about the renewal',

@@ -64,12 +64,9 @@ export const texts = {
   'summary.backdated': '服务和费用均追溯至 {from} 起算。',
   'summary.refusal': '不按此方案续约，原合同的服务期截至 {to}。',
   'summary.paperRefusal': '新合同将注明贵司的异议；在我司修改之前，仍按登记内容执行。',
-  'withdrawal': '此续约确认已撤回，无须处理。',
   'paperRise':
     '因年服务费上涨，客户负责人会收到确认邮件。在新合同中上传签字盖章的合同后，确认请求即自动撤回。',
   'reviewOffer': '年度评估报告 {no} 已提出续约方案',
-  'reportWithdrawal': '报告已直接发给客户，无须再签署。',
-  'documentWithdrawal': '该版本已撤回或放弃，无须再签署。',
   'mail.confirmed': '{customer}已确认续约',
   'mail.refused': '{customer}未同意续约',
   'mail.expired': '{customer}逾期未确认续约',
