@@ -83,6 +83,12 @@ describe.each(locales)('%s', (locale) => {
     },
   );
 
+  test('an automatic update comes from the system, not from its id', () => {
+    const actor = { id: 'perennial', kind: 'system', role: 'system' } as const;
+    const text = eventText({ kind: 'update-posted', actor, data: {} }, record, locale, nameOf, true);
+    expect(text).toContain(locale === 'en' ? 'The system ' : '系统 更新了进展');
+  });
+
   test('people, groups and modules are named, not numbered', () => {
     const about = { ...record, module: 'inventory', group: 'core' };
     const actor = { id: 'li-wei', kind: 'person', role: 'agent' } as const;

@@ -45,9 +45,9 @@ export type EventFacts = Pick<TicketEvent, 'kind' | 'actor' | 'reason'> & {
 
 export const actorName = ({ actor }: EventFacts, locale: Locale, nameOf: NameOf): string => {
   const unnamed =
-    actor.kind === 'key' || actor.kind === 'customer'
-      ? mailMessages(locale)('ticket.unnamedActor', { kind: actor.kind })
-      : actor.id;
+    actor.kind === 'person' || actor.kind === 'alert'
+      ? actor.id
+      : mailMessages(locale)('ticket.unnamedActor', { kind: actor.kind });
   const name = actor.name ?? nameOf('people', actor.id) ?? unnamed;
   return isRule(actor) ? mailMessages(locale)('ticket.ruleActor', { name }) : name;
 };

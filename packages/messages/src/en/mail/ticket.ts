@@ -107,7 +107,7 @@ export const ticket = {
   'ticket.retyped': '{actor} changed the type of the ticket.',
   'ticket.fields-changed': '{actor} changed the request details.',
   'ticket.ruleActor': 'Rule “{name}”',
-  'ticket.unnamedActor': '{kind, select, customer {The customer} other {API}}',
+  'ticket.unnamedActor': '{kind, select, customer {The customer} system {The system} other {API}}',
   'ticket.byRule': '{actor} made this change.',
   'ticket.answeredDirectly': 'It can be answered without a change to the system.',
   'ticket.awaitingReply': 'Waiting for an answer to our message',

@@ -105,7 +105,7 @@ export const ticket = {
   'ticket.retyped': '{actor} 更改了工单类型。',
   'ticket.fields-changed': '{actor} 修改了请求信息。',
   'ticket.ruleActor': '规则“{name}”',
-  'ticket.unnamedActor': '{kind, select, customer {客户} other {API}}',
+  'ticket.unnamedActor': '{kind, select, customer {客户} system {系统} other {API}}',
   'ticket.byRule': '由{actor}执行。',
   'ticket.answeredDirectly': '可直接答复，无需变更系统。',
   'ticket.awaitingReply': '已回复，等客户反馈',
