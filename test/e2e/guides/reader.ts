@@ -27,7 +27,7 @@ export const openReader = async (journey, serviceEnv = {}) => {
 
   /** Each person has a terminal, which keeps their session. */
   const terminalOf = (person) => {
-    const shell = async (script, input = '') => {
+    const shell = async (script, input) => {
       const preamble = 'set -eo pipefail; node=$1 cli=$2; perennial() { "$node" "$cli" "$@"; }';
       const running = promisify(execFile)(
         'bash',
@@ -60,7 +60,7 @@ export const openReader = async (journey, serviceEnv = {}) => {
        * Runs the page's first command with `words` that has not run yet.
        * `own` has the reader's values for the guide's placeholders.
        */
-      follow: (page, words, { own = {}, input = '' } = {}) => {
+      follow: (page, words, { own = {}, input } = {}) => {
         const index = left.findIndex((command) => command.page === page && command.line.includes(words));
         expect(index, `${page} has a command with "${words}"`).not.toBe(-1);
         let [{ line }] = left.splice(index, 1);

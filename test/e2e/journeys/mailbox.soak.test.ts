@@ -64,7 +64,7 @@ test.skipIf(!hasDovecot)('no request is dropped, hidden or misread', { timeout: 
     'PERENNIAL_WEBHOOK_ALLOW=127.0.0.1',
   ];
   const cli = [process.execPath, join(rootOf(), 'packages/cli/src/main.ts')];
-  const perennial = async (words, input = '') => {
+  const perennial = async (words, input) => {
     const running = promisify(execFile)('env', [...settings, ...cli, ...words.split(' ')], { cwd });
     running.child.stdin.end(input);
     return (await running).stdout;

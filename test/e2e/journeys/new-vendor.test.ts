@@ -31,7 +31,7 @@ test('the manual takes a new vendor from an empty machine to a closed ticket, an
     perennial() {
       if [[ $1 = up && ! -e data/settings.json ]]; then local -x SMTP_URL=smtp://127.0.0.1:${smtp.port}; else local SMTP_URL=; unset SMTP_URL; fi
       "$node" "$cli" "$@" | tee -a output.log; }`;
-  const shell = async (script: string, input = ''): Promise<string> => {
+  const shell = async (script: string, input?: string): Promise<string> => {
     const cli = join(rootOf(), 'packages/cli/src/main.ts');
     const running = promisify(execFile)(
       'bash',
