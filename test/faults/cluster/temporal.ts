@@ -24,7 +24,7 @@ const compile = async ({ root, env }: Place, say: (line: string) => void): Promi
   await run('go', ['install', '-tags', 'disable_grpc_modules', ...programs], {
     env: { ...env, GOBIN, CGO_ENABLED: '0' },
   }).catch((error: unknown) => {
-    throw new StartFailure('Failed to compile Temporal', 'put Go 1.26 or newer on PATH', `${error}`);
+    throw new StartFailure('Failed to compile Temporal', 'put Go 1.27 or newer on PATH', `${error}`);
   });
   await rename(GOBIN, folder);
   return folder;
