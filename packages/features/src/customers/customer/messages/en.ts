@@ -26,7 +26,7 @@ export const texts = {
   'value.renewal': '{value, plural, one {# day} other {# days}}',
   'basis.sla': '{count, plural, one {# target} other {# targets}}',
   'basis.availability': '{count, plural, one {# site} other {lowest of # sites}}',
-  'basis.satisfaction': '{count, plural, one {# score} other {# scores}}, {percent, number}% satisfied',
+  'basis.satisfaction': '{count, plural, one {# score} other {# scores}}, {percent} satisfied',
   'noData': 'No data',
   'notMeasured': 'Not fully measured',
   'missed': 'Target missed',

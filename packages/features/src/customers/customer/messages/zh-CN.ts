@@ -27,7 +27,7 @@ export const texts = {
   'value.renewal': '{value} 天',
   'basis.sla': '共 {count} 项指标',
   'basis.availability': '{count} 个站点中的最低值',
-  'basis.satisfaction': '共 {count} 次评分，满意率 {percent, number}%',
+  'basis.satisfaction': '共 {count} 次评分，满意率 {percent}',
   'noData': '暂无数据',
   'notMeasured': '监测不足',
   'missed': '未达标',

@@ -1,5 +1,6 @@
 import { Badge, Group, Text } from '@mantine/core';
 import type { CustomerHealth } from '@perennial/client/client';
+import { percentText } from '@perennial/domain/contracts/metrics/percent';
 import { customerMessages } from '@perennial/features/customers/customer/messages';
 import {
   type Grade,
@@ -52,7 +53,7 @@ export const HealthFigures = ({ signals }: Pick<CustomerHealth, 'signals'>) => {
   const s = useMessages(customerMessages);
   const basisOf = (name: SignalName, { value, count }: Signal): string | undefined =>
     count && value !== undefined && name !== 'late' && name !== 'renewal'
-      ? s(`basis.${name}`, { count, percent: signals.satisfaction.satisfiedPct ?? 0 })
+      ? s(`basis.${name}`, { count, percent: percentText(signals.satisfaction.satisfiedPct ?? 0) })
       : undefined;
   return (
     <Figures
