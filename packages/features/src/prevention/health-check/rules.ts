@@ -85,6 +85,7 @@ export const itemNotes = [
   'sinceReset',
   'sinceCheck',
   'noJobHistory',
+  'noStatements',
 ] as const;
 
 export type ItemResult = Pick<ChecklistItem, 'id' | 'name' | 'min' | 'max' | 'unit'> & {

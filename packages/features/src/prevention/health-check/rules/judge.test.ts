@@ -23,10 +23,15 @@ test.each([
     [100_100, 1.3e6],
     { outcome: 'failed', value: 3_000, date: '2026-01-01' },
   ],
-  ['has been tuned', [100, 500_000], [200, 501_000], { outcome: 'passed', value: 10 }],
+  [
+    'has been tuned',
+    [100, 500_000],
+    [200, 501_000],
+    { outcome: 'passed', value: 10, evidence: ['10 ms · SELECT'] },
+  ],
   ['takes no time', [100, 0], [200, 0], { outcome: 'passed', evidence: [] }],
   ['was reset', [100, 1_000], [10, 20_000], { outcome: 'failed', value: 2_000 }],
-  ['has not run', [100, 1_000], [100, 1_000], { outcome: 'inconclusive' }],
+  ['has not run', [100, 1_000], [100, 1_000], { outcome: 'inconclusive', note: 'noStatements' }],
 ])('a statement that %s since the last check', (_, then, now, verdict) => {
   const judge = ([calls, total], date, before?) =>
     judgeSlowQueries(
@@ -36,4 +41,10 @@ test.each([
       before,
     );
   expect(judge(now, '2026-02-01', judge(then, '2026-01-01').counters)).toMatchObject(verdict);
+});
+
+test('a database that records no statements is inconclusive, with the setting to change', () => {
+  const verdict = judgeSlowQueries({ max: 1_000 }, { outcome: 'ok', rows: [] }, '2026-01-01');
+  expect(verdict.outcome).toBe('inconclusive');
+  expect(resultText(verdict, 'zh-CN')).toContain('performance_schema = ON');
 });

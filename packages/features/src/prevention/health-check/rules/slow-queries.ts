@@ -14,6 +14,8 @@ export const judgeSlowQueries = (
   const statements = (result.rows ?? []).flatMap(([, text, id, calls, totalMs]) =>
     id ? { id, text, calls: Number(calls), totalMs: Number(totalMs) } : [],
   );
+  if (result.outcome === 'ok' && !result.rows?.length && result.value === undefined)
+    return inconclusive('noStatements');
   if (statements.length === 0) return judgeProbe(item, result);
   const counters: Verdict['counters'] = {
     date,
@@ -30,11 +32,11 @@ export const judgeSlowQueries = (
     })
     .sort((a, b) => b.ms - a.ms);
   const [slowest] = means;
-  if (!slowest) return { ...inconclusive('noValue'), counters };
+  if (!slowest) return { ...inconclusive('noStatements'), counters };
   const verdict = within(
     slowest.ms,
     item,
-    means.slice(0, 5).flatMap(({ ms, text }) => (ms > 0 ? `${ms} · ${text}` : [])),
+    means.slice(0, 5).flatMap(({ ms, text }) => (ms > 0 ? `${ms} ms · ${text}` : [])),
   );
   return { ...verdict, note: before ? 'sinceCheck' : 'sinceReset', date: before?.date, counters };
 };
