@@ -85,7 +85,10 @@ export const CutoverCard = ({ run }: { run: MigrationDetail }) => {
             cutover?.downtimeMs === undefined ? undefined : duration(cutover.downtimeMs),
           ],
           [t('cutover.backedOut'), cutover?.backOut && explain(cutover.backOut.reason)],
-          [t('cutover.rollbackUntil'), reverse && <Instant key="until" at={reverse.until} />],
+          [
+            t('cutover.rollbackUntil'),
+            reverse && !reverse.closedAt && !reverse.stoppedAt && <Instant key="until" at={reverse.until} />,
+          ],
           [t('cutover.replicatedRows'), reverse && digits(reverse.carried)],
         ]}
       />
