@@ -44,7 +44,7 @@ export const startServer = async (home: string): Promise<Server> => {
     (await tool('psql', '-XAtq', '-c', query, url)).split('\n').filter(Boolean);
   await sql(
     admin,
-    `CREATE ROLE tryton LOGIN CREATEDB PASSWORD '${passwords.tryton}';
+    `CREATE ROLE tryton LOGIN CREATEDB PASSWORD '${passwords.tryton}' IN ROLE pg_signal_backend;
      CREATE ROLE reader LOGIN PASSWORD '${passwords.reader}' IN ROLE pg_read_all_data, pg_monitor`,
   );
   const createDatabase: Server['createDatabase'] = async (name, dump) => {
