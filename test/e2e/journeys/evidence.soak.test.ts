@@ -1,6 +1,6 @@
 /**
  * A real transaction blocks the second plant's ERP while the first has a P1. A clerk reports it by mail, and the paged
- * engineer reads the cause on a phone and answers by mail.
+ * engineer reads the cause on a phone and acknowledges by mail.
  */
 
 import { appendFile } from 'node:fs/promises';
@@ -119,12 +119,15 @@ test('the second plant’s outage pages, shows its cause, and is answered to its
     text,
     headers: { 'In-Reply-To': messageId },
   });
-  await inboxOf(stack, clerk.email).next(text);
+  await inboxOf(stack, engineer).next('已根据您的回复确认接单');
   expect((await call('GET', `/v1/tickets/${no}/pagings`)).items).toMatchObject([
     { ended: { how: 'acknowledged' } },
   ]);
 
   await expect.poll(async () => (await call('GET', `/v1/tickets/${no}`)).assignee).toBe('li-wei');
+  await call('POST', `/v1/tickets/${no}/reply`, { text: '正在处理，请稍候。' });
+  await inboxOf(stack, clerk.email).next('正在处理，请稍候。');
+  expect((await inboxOf(stack, clerk.email).all()).filter((mail) => mail.text.includes(text))).toEqual([]);
 
   await release();
   await button(panel, '重新采集').click();
