@@ -45,6 +45,8 @@ export const playYear = async (ready: Ready, past: Past, scenes: readonly Scene[
   const evidence = (await deliveryOf(past)).services.flatMap((one) =>
     one.evidence.filter(({ kind }) => kind),
   );
+  // The activity's retry would hide a scene's error.
+  const failures: unknown[] = [];
   let before: Obligation[] | undefined;
   const [runs = []] = await playYears({
     temporal: { address: ready.temporal, namespace: ready.namespace },
@@ -55,7 +57,11 @@ export const playYear = async (ready: Ready, past: Past, scenes: readonly Scene[
     around: (_, at, step) =>
       past.at(at, async () => {
         if (!before) await markAsDemo(past);
-        while (waiting[0] && waiting[0].at <= at) await waiting.shift()?.play();
+        while (waiting[0] && waiting[0].at <= at)
+          await waiting
+            .shift()
+            ?.play()
+            .catch((error: unknown) => failures.push(error));
         const progress = await step(store);
         const { obligations = [] } = (await store.contractYears.get(scope, job.id)) ?? {};
         const date = dateAt(contract.timeZone, at);
@@ -69,6 +75,7 @@ export const playYear = async (ready: Ready, past: Past, scenes: readonly Scene[
         return progress;
       }),
   });
+  if (failures.length > 0) throw failures[0];
   const path = `namespaces/${ready.namespace}/workflows/${encodeURIComponent(`contract-year/${job.tenant}/${job.id}`)}`;
   say(`The year is closed after ${runs.join(' + ')} history events: ${ready.temporalUi}/${path}`);
 };

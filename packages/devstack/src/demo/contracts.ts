@@ -90,32 +90,33 @@ const annual = (from: string, id = 'acme-service', years = 2): ContractDraft => 
 
 export type DemoContract = { draft: ContractDraft; contract: ContractOf<Hours> };
 
+const pinned = (draft: ContractDraft, calendar: number): DemoContract => ({
+  draft,
+  contract: sound(
+    draft.id,
+    pinCalendars(draft, () => calendar),
+  ).contract,
+});
+
 /** Acme's starts on `from`, and Bohai's on 1 January before it; `calendar` is the version of `cn-office` they count by. */
 export const demoDrafts = (from: string, calendar: number): DemoContract[] => {
   const bohai = contractRow.parse(row(Number(from.slice(0, 4)), 'bohai-service', 'bohai'));
-  return [annual(from), bohai].map((draft) => ({
-    draft,
-    contract: sound(
-      draft.id,
-      pinCalendars(draft, () => calendar),
-    ).contract,
-  }));
+  return [annual(from), bohai].map((draft) => pinned(draft, calendar));
 };
 
 /** Acme's contract for one earlier year. */
-export const pastContract = (from: string, calendar: number): DemoContract => {
-  const draft: ContractDraft = {
-    ...annual(from, `acme-${from.slice(0, 4)}`, 1),
-    availability: { target: 99.9, per: 'month' },
-  };
-  return {
-    draft,
-    contract: sound(
-      draft.id,
-      pinCalendars(draft, () => calendar),
-    ).contract,
-  };
-};
+export const pastContract = (from: string, calendar: number): DemoContract =>
+  pinned(
+    {
+      ...annual(from, `acme-${from.slice(0, 4)}`, 1),
+      sites: ['acme-shanghai', 'acme-suzhou'],
+      availability: { target: 99.9, per: 'month' },
+    },
+    calendar,
+  );
+
+export const mainContractAt = (site: string, from: string, calendar: number): DemoContract =>
+  pinned({ ...annual(from), sites: [site] }, calendar);
 
 export const demoContracts = (year: number): ContractOf<Hours>[] =>
   demoDrafts(`${year}-01-01`, 1).map(({ contract }) => contract);

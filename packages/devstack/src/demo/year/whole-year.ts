@@ -2,24 +2,33 @@
 
 import { periodOn } from '@perennial/domain/contracts/contract/periods';
 import { reviewGate } from '@perennial/domain/contracts/quarterly-report/review';
+import { siteRow } from '@perennial/domain/customers/register/schema';
 import { policies } from '@perennial/domain/platform/approval/policies';
 import { addMonths } from '@perennial/domain/time/dates';
 import { monitorBody, withDefaults } from '@perennial/features/prevention/monitor/model';
 import { endOf, startOf } from '@perennial/store/contracts/contract/effective';
-import { demoStart, pastContract } from '../contracts.ts';
+import { type DemoContract, demoStart, mainContractAt, pastContract } from '../contracts.ts';
 import { seedChanges } from '../history/changes.ts';
 import { casesOf } from '../history/seed.ts';
 import { withPast, type YearSeed } from './past.ts';
 import { dayIn, described } from './prevention.ts';
 import { pastTicket } from './tickets.ts';
 
-/** Adds the contract that ended the day before the demo's main one began, and returns its id. */
+/**
+ * Adds the contract that ended the day before the demo's main one began, and returns its id. The main one moves to a
+ * new site, because it would otherwise count as the renewal.
+ */
 export const addPastContract = (uri: string, from = addMonths(demoStart(Date.now()), -12)): Promise<string> =>
   withPast(
     { uri, contract: 'acme-service', until: Date.parse(addMonths(from, -1)) },
-    async ({ store, scope }) => {
-      const { contract, draft } = pastContract(from, 1);
-      return (await store.contracts.put(scope, contract, { draft, reason: 'demo history' })).id;
+    async ({ store, scope, contract: main }) => {
+      const reason = 'demo history';
+      const put = ({ contract, draft }: DemoContract) =>
+        store.contracts.put(scope, contract, { draft, reason });
+      const site = siteRow.parse({ id: 'acme-chengdu', name: 'Acme 成都工厂', customer: 'acme' });
+      await store.registers.put(scope, 'sites', [site], reason);
+      await put(mainContractAt(site.id, main.from, 1));
+      return (await put(pastContract(from, 1))).id;
     },
   );
 
