@@ -125,7 +125,7 @@ test('the second plant’s outage pages, shows its cause, and is answered to its
   ]);
 
   await expect.poll(async () => (await call('GET', `/v1/tickets/${no}`)).assignee).toBe('li-wei');
-  await call('POST', `/v1/tickets/${no}/reply`, { text: '正在处理，请稍候。' });
+  await call('POST', `/v1/tickets/${no}/updates`, { text: '正在处理，请稍候。', visibility: 'public' });
   await inboxOf(stack, clerk.email).next('正在处理，请稍候。');
   expect((await inboxOf(stack, clerk.email).all()).filter((mail) => mail.text.includes(text))).toEqual([]);
 
