@@ -57,7 +57,7 @@ const planFor = (site: string, staging: string) => ({
     ],
   },
   checks: [{ id: 'answers', probe: { kind: 'command', run: 'echo ok' }, expect: { equals: 'ok' } }],
-  safetyCopy: { onFailure: 'restore' },
+  safetyCopy: { onFailure: 'restore', waitMs: '1s' },
   regression: [],
   invariants: [{ id: 'total', probe: { kind: 'sql', query: 'SELECT sum(qty) FROM stock' } }],
 });
