@@ -169,7 +169,7 @@ test('the clerk confirms the plant from her mail, and the lead corrects and refi
   await inspect('context-refile');
   await submit(form);
   await page.getByText('原工单：').waitFor();
-  await page.getByText('十分钟内恢复').first().waitFor();
+  await page.getByText('正在处理，请稍候').first().waitFor();
   await visits.open('/triage?tab=guesses');
   await page.getByRole('row', { name: '站点 2 0 0 1 (50%)' }).waitFor();
 });
