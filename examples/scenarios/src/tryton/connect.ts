@@ -34,6 +34,8 @@ export const connect = async (
     customer,
     maintenance: always,
     staging: id === staging.id,
+    // The demo's sites share one server, whose superuser is `site`.
+    exclude: { databases: ['*'], accounts: ['site'] },
   }));
   await lead.call('PUT', '/v1/registers/sites', z.unknown(), { rows });
   for (const [name, value] of [staging, suzhou, wuxi].flatMap(secretsOf))

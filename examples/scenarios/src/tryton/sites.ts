@@ -74,7 +74,5 @@ export const siteEntry = ({ id, url, folder, env }: TrytonSite, hasAgent: boolea
     `installed: [{ product: tryton, version: ${oldVersion} }]`,
     `url: ${url}`,
     ...access,
-    // The sites share one server, whose superuser is `site`.
-    'exclude: { databases: ["*"], accounts: [site] }',
   ].join('\n  ');
 };
