@@ -1,4 +1,5 @@
 /** The texts of health checks that reports, mail, the CLI and the console share. */
+import { minCalls } from '@perennial/domain/prevention/probe/built-in-queries';
 import { defineMessages, type Locale, type Translate } from '@perennial/messages/translate';
 import * as en from './messages/en.ts';
 import * as zhCN from './messages/zh-CN.ts';
@@ -59,7 +60,7 @@ export const resultText = (
       period: durationText(t, coverage.periodMs),
     });
   return (
-    [measured, note && t(`note.${note}`, { date }), covered].filter(Boolean).join(' · ') ||
+    [measured, note && t(`note.${note}`, { date, minCalls }), covered].filter(Boolean).join(' · ') ||
     t(`outcome.${outcome}`)
   );
 };

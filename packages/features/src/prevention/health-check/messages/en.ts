@@ -157,10 +157,10 @@ export const texts = {
   'note.nearlyFull': 'Nearly at its limit',
   'note.noJobHistory': 'MySQL keeps no history of its events, so this needs a query of the ERP’s job table',
   'note.noStatements':
-    'No query is recorded with at least 5 runs. MySQL and MariaDB record them only with performance_schema = ON, and PostgreSQL shows them only to pg_monitor',
+    'No query is recorded with at least {minCalls} runs. MySQL and MariaDB record them only with performance_schema = ON, and PostgreSQL shows them only to pg_monitor',
   'note.sinceReset':
-    'Mean since the database last reset its statistics, of queries that ran at least 5 times',
-  'note.sinceCheck': 'Mean since the check of {date}, of queries that ran at least 5 times',
+    'Mean since the database last reset its statistics, of queries that ran at least {minCalls} times',
+  'note.sinceCheck': 'Mean since the check of {date}, of queries that ran at least {minCalls} times',
   'summary.checked': 'Sites checked: {sites}. Items that passed: {passed} of {all}.',
   'summary.inconclusive': 'Items that could not be judged, and do not count as passed: {count}.',
   'summary.unplanned': 'Findings without a ticket or an action yet: {count}.',

@@ -46,5 +46,5 @@ test.each([
 test('a database that records no statements is inconclusive, with the setting to change', () => {
   const verdict = judgeSlowQueries({ max: 1_000 }, { outcome: 'ok', rows: [] }, '2026-01-01');
   expect(verdict.outcome).toBe('inconclusive');
-  expect(resultText(verdict, 'zh-CN')).toContain('performance_schema = ON');
+  expect(resultText(verdict, 'zh-CN')).toMatch(/执行 5 次以上.*performance_schema = ON/);
 });
