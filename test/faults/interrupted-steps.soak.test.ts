@@ -22,6 +22,7 @@ const productOf = ({ name: engine, client }) => ({
   product: 'mini',
   engine,
   folders: ['upload'],
+  exclude: { databases: ['*'], accounts: ['site'] },
   commands: {
     version: 'cat VERSION',
     stop: 'touch stopped',

@@ -39,7 +39,7 @@ describe.skipIf(!canRunBackupSite())('a site behind an agent', { timeout: 400_00
       folder: backups.target.folder,
     });
     const database = erp.database.replace(/\/\/.*@/, '//watcher:watcher@');
-    writeFileSync(agentFile, JSON.stringify({ ...config, checks: { database } }));
+    writeFileSync(agentFile, JSON.stringify({ ...config, env: backups.target.env, checks: { database } }));
     const site = {
       id: siteId,
       name: 'Plant',
@@ -98,7 +98,7 @@ describe.skipIf(!canRunBackupSite())('a site behind an agent', { timeout: 400_00
     const heartbeat = await world.backups.beat();
     await world.backups.archive();
     const drill = await drillWithKills(first);
-    expect(drill).toMatchObject({ state: 'passed' });
+    expect(drill, JSON.stringify(drill.steps)).toMatchObject({ state: 'passed' });
     expect(Date.parse(drill.result.recoveredTo)).toBe(heartbeat);
   });
 
