@@ -133,6 +133,19 @@ for (const { name, start, isMissing, setsDump } of servers)
       );
     });
 
+    test('a backup that must lock its tables does not wait for an open write transaction', async () => {
+      const site = await aSite();
+      await sql('CREATE TABLE log (id int) ENGINE = MyISAM; BEGIN; INSERT INTO wide () VALUES ()');
+      onTestFinished(() => sql('ROLLBACK'));
+      // MariaDB grants a read lock beside the transaction.
+      if (name !== 'MariaDB') {
+        await expect(site.must(backup.run)).rejects.toThrow('End long write transactions');
+        await sql('ROLLBACK');
+      }
+      await site.must(backup.run);
+      expect(await site.must(restoreCheck.run)).toContain('It also holds the same bytes as erp.');
+    });
+
     test.runIf(name === 'MySQL 9.6')(
       'a definer with SYSTEM_USER stops the pre-flight until that is granted',
       async () => {

@@ -135,7 +135,8 @@ require_definers() {
 
 /**
  * One session reads the rows of all databases. Tables without transactions are consistent only under a lock, which
- * makes writers wait. Another account's routine cannot be read, which is no reason to go without a safety copy.
+ * makes writers wait, even while it is only requested. It is tried first, because mysqldump cannot limit its wait.
+ * Another account's routine cannot be read, which is no reason to go without a safety copy.
  * Strict mode refuses a wide table that was created without it; MySQL 8 lets only some accounts turn it off.
  * To save time, programs are dumped in the background, and mysqldump's rows are hashed into `.sum` as they are written.
  */
@@ -175,7 +176,10 @@ db_save() {
   : >"$1/.queries"
   session utf8mb4 >"$1/session"
   each_database save_schema "$1"
-  [[ $tables != *$'\nNO'* ]] || mode=--lock-tables begin="LOCK TABLES $(sed -nE 's/\`/\`\`/g; s/.*\t(.*)\t(.*)/\`\1\`.\`\2\` READ/p' <<<"$tables" | paste -sd,)"
+  if [[ $tables = *$'\nNO'* ]]; then
+    mode=--lock-tables begin="SET lock_wait_timeout = 20; LOCK TABLES $(sed -nE 's/\`/\`\`/g; s/.*\t(.*)\t(.*)/\`\1\`.\`\2\` READ/p' <<<"$tables" | paste -sd,)"
+    sql <<<"$begin" || fail 'The tables could not be locked for the dump. End long write transactions, also prepared ones, and retry.'
+  fi
   if [[ \${#databases[@]} = 1 && -e $1/queries ]] && is_plain; then
     rm "$1/queries"
     size=$(($(wc -c <"$1/database.sql") + 9999))
