@@ -50,8 +50,11 @@ export const completeMigration = async (world: World): Promise<void> => {
   await openForm(page, '开始割接');
   await form.getByRole('checkbox', { name: '已完成备份' }).check();
   await submit(form);
+  const losslessRollback = page.getByText('无损回退截止');
+  await losslessRollback.waitFor(longWait);
   await button(page, '结束护航期').click(longWait);
   await submit(form);
   await page.getByText('已完成', { exact: true }).first().waitFor(longWait);
+  await losslessRollback.waitFor({ state: 'hidden', ...longWait });
   expect(await erp.query('successor', 'SELECT id, name FROM item ORDER BY id')).toBe('1|导管\n2|缝合线');
 };

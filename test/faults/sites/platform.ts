@@ -93,17 +93,18 @@ export const openPlatform = async ({ home, rows, settings, agents = {} }, closin
     await call('POST', `/v1/upgrades/${no}/start`, {}, engineer);
     const isSettled = ({ phase, blockers, atWork }) =>
       blockers.length > 0 || (phase === 'approval' && atWork.length === 0);
+    const doubtsStaging = ({ blockers }) => blockers.some(({ finding }) => finding === 'site.staging');
     const progress = async () => {
       const [run, { items }] = await Promise.all([get('/progress'), get('/sites')]);
       return { ...run, blockers: [run, ...items].flatMap(({ blockers }) => blockers) };
     };
     await eventually(progress).toSatisfy(isSettled);
-    if (doubtful.length > 0 && (await progress()).blockers[0]?.finding === 'site.staging') {
+    if (doubtful.length > 0 && doubtsStaging(await progress())) {
       await call('POST', `/v1/upgrades/${no}/sites/${plan.rehearsal.site}/accept`, {
         finding: 'site.staging',
         reason: 'test',
       });
-      await eventually(progress).toSatisfy((run) => run.atWork.length === 0 && isSettled(run));
+      await eventually(progress).toSatisfy((run) => isSettled(run) && !doubtsStaging(run));
     }
     const isDoubtful = ({ finding }) => doubtful.some((id) => finding?.startsWith(`${id}/`));
     const { blockers } = await progress();
