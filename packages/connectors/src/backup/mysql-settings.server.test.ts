@@ -137,11 +137,8 @@ for (const { name, start, isMissing, setsDump } of servers)
       const site = await aSite();
       await sql('CREATE TABLE log (id int) ENGINE = MyISAM; BEGIN; INSERT INTO wide () VALUES ()');
       onTestFinished(() => sql('ROLLBACK'));
-      // MariaDB grants a read lock beside the transaction.
-      if (name !== 'MariaDB') {
-        await expect(site.must(backup.run)).rejects.toThrow('End long write transactions');
-        await sql('ROLLBACK');
-      }
+      await expect(site.must(backup.run)).rejects.toThrow('End long write transactions');
+      await sql('ROLLBACK');
       await site.must(backup.run);
       expect(await site.must(restoreCheck.run)).toContain('It also holds the same bytes as erp.');
     });
