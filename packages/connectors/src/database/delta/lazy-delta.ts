@@ -30,14 +30,6 @@ export const waitingTables = (target: pg.Client, run: string): Promise<Set<strin
     `SELECT name FROM perennial.delta_pending WHERE run = $1 UNION SELECT name FROM perennial.quarantine WHERE run = $1 AND ${isWaiting}`,
   );
 
-/** Tables with changed rows that the target still refuses. */
-export const stuckTables = (target: pg.Client, run: string): Promise<Set<string>> =>
-  tablesOf(
-    target,
-    run,
-    `SELECT DISTINCT name FROM perennial.quarantine WHERE run = $1 AND chunk = 0 AND ${isWaiting}`,
-  );
-
 /** Tables to which changes were applied, or which have had rows in quarantine. */
 export const activeTables = (target: pg.Client, run: string): Promise<Set<string>> =>
   tablesOf(

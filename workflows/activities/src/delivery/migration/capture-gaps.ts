@@ -1,12 +1,14 @@
 /** Finds the tables of which change capture may have missed something, and closes such gaps while the source is in use. */
 
 import { type Baseline, readBaselines, saveBaselines } from '@perennial/connectors/database/delta/baseline';
-import type { Fingerprints } from '@perennial/connectors/database/delta/ports';
+import { waitingTables } from '@perennial/connectors/database/delta/lazy-delta';
+import type { ChangeSource, Fingerprints } from '@perennial/connectors/database/delta/ports';
 import { totalsOf } from '@perennial/connectors/database/ledger/totals';
 import type { TablePlan } from '@perennial/domain/delivery/migration/plan/rules';
 import { countSmallTables } from './count-small-tables.ts';
 import { canRepair, sourcesOf } from './delta-table.ts';
 import { applyCaptured, type Following, withChanges } from './open-changes.ts';
+import { withSource } from './open-run.ts';
 import { openTable } from './open-table.ts';
 import { repairTables, type Watching } from './repair-tables.ts';
 import type { OpenRun } from './run-context.ts';
@@ -66,11 +68,32 @@ const closeGaps = async (run: OpenRun, following: Following, watching: Watching)
   return rows;
 };
 
+/** Far more than are made between the end of a round and the snapshot. */
+const maxChangesToSnapshot = 50_000;
+
+/**
+ * A round reads rows as they are now, so a row may refer to a parent that is newer than the round. This brings the target to
+ * one snapshot of the source, after which it refuses only rows that are at fault. The changes stay unconfirmed, because some
+ * of them are newer than the snapshot.
+ */
+const applySnapshot = (run: OpenRun, following: Following, watching: Watching): Promise<unknown> =>
+  withSource(run, async ({ source }) => {
+    await source.holdSnapshot?.();
+    const changes: ChangeSource = {
+      ...following.changes,
+      changes: () => following.changes.changes(maxChangesToSnapshot),
+      confirm: async () => undefined,
+      passed: async () => true,
+    };
+    return applyCaptured({ ...run, source }, { ...following, changes }, watching);
+  });
+
 /** One round of changes while the source is in use, with the repair of whatever capture has missed. */
 export const applyRound = (run: OpenRun, watching: Watching): Promise<{ applied: number; lagMs: number }> =>
   withChanges(run, async (following) => {
     const repaired = await closeGaps(run, following, watching);
     const { applied, lagMs } = await applyCaptured(run, following, watching);
+    if ((await waitingTables(run.target, run.run)).size > 0) await applySnapshot(run, following, watching);
     return { applied: applied + repaired, lagMs };
   });
 

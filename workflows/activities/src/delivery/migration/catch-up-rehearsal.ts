@@ -9,15 +9,13 @@ import { countQuarantine } from '@perennial/connectors/database/quarantine/list'
 import { isKeyless } from '@perennial/domain/delivery/migration/plan/keyless';
 import { isFileSource } from '@perennial/domain/delivery/migration/plan/source-kind';
 import { withSource } from './open-run.ts';
+import { timingRules } from './quarantine-check.ts';
 import { compareWithSource, type Watching } from './repair-tables.ts';
 import { rereadTables } from './reread-tables.ts';
 import type { OpenRun, OpenTarget } from './run-context.ts';
 
 /** A plan's SQL queries and MyISAM tables are outside the snapshot, so one pass may quarantine new rows. */
 const maxPasses = 5;
-
-/** Rejections that depend on when other rows were read: by a foreign key, a unique key or a lookup. */
-const timingRules = ['target.23503', 'target.23505', 'key.collision', 'lookup.missing'];
 
 type Suspects = { tables: Set<string>; rows: number };
 

@@ -23,6 +23,7 @@ import { copyLargeObjects } from './large-objects.ts';
 import { refreshDerived } from './mapping/refresh-derived.ts';
 import { loadName, type RunRef, stepOfRun } from './open-run.ts';
 import { openTable } from './open-table.ts';
+import { failedQuarantineChecks, timingRules } from './quarantine-check.ts';
 import { recordChecks } from './record-measured.ts';
 import { changedOf, compareWithSource } from './repair-tables.ts';
 import { reconcileTables, rereadTables } from './reread-tables.ts';
@@ -162,8 +163,13 @@ export const compareAll =
       const checks = results.map(({ table, ...check }) => ({ ...check, id: table }));
       await recordChecks(deps, { ...of, load: loadName, part: 'comparison', checks });
       const largeObjects = await copyLargeObjects(deps, of, run, beats.signal);
-      return stepResultOf([...results, ...largeObjects, ...(await scopeChecks(deps, of, run))], {
-        counts: { applied: applied() + refreshed },
-        accounts: await accountsOf(run),
-      });
+      // The rows that others wait for may be copied only inside the freeze.
+      const quarantined = await failedQuarantineChecks(run, timingRules);
+      return stepResultOf(
+        [...results, ...quarantined, ...largeObjects, ...(await scopeChecks(deps, of, run))],
+        {
+          counts: { applied: applied() + refreshed },
+          accounts: await accountsOf(run),
+        },
+      );
     });

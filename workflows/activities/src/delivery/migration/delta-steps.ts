@@ -1,10 +1,9 @@
 import { unfreezeDatabase } from '@perennial/connectors/database/cutover/freeze';
 import { switchListed } from '@perennial/connectors/database/cutover/suspend-triggers';
-import { activeTables, stuckTables } from '@perennial/connectors/database/delta/lazy-delta';
+import { activeTables } from '@perennial/connectors/database/delta/lazy-delta';
 import { CannotFollow } from '@perennial/connectors/database/delta/ports';
 import { createLedger } from '@perennial/connectors/database/ledger/tables';
 import { totalsOf } from '@perennial/connectors/database/ledger/totals';
-import { countQuarantine } from '@perennial/connectors/database/quarantine/list';
 import { suspendCycles } from '@perennial/connectors/database/target/constraints';
 import type {
   MigrationStepActivities,
@@ -30,14 +29,12 @@ import {
   withoutSurvey,
   withSource,
 } from './open-run.ts';
-import { quarantineCheck } from './quarantine-check.ts';
 import { type Compared, changedOf, compareWithSource, type Watching } from './repair-tables.ts';
 import { reconcileTables, rereadTables } from './reread-tables.ts';
 import { cascadedPlans } from './reseal-cascaded.ts';
 import type { OpenRun } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
 import { resumeTargetTriggers, suspendTargetTriggers } from './target-triggers.ts';
-import { untilSettled } from './until-settled.ts';
 
 type DeltaSteps = Pick<MigrationStepActivities, 'startDelta' | 'applyDelta' | 'stopDelta' | 'lastDelta'>;
 
@@ -52,7 +49,6 @@ const resultOf = ({ name, open: { table }, check }: Compared): CheckResult & { t
 /** During the freeze: repairs uncaptured changes in these tables and compares them again. */
 const settle = async (run: OpenRun, following: Following, names: readonly string[], watching: Watching) => {
   let found = await compareWithSource(run, names, watching);
-  const written = new Set<string>();
   let rows = 0;
   /** Returns whether any table was written. */
   const writeBy = async (write: typeof rereadTables): Promise<boolean> => {
@@ -65,7 +61,6 @@ const settle = async (run: OpenRun, following: Following, names: readonly string
       ...found.filter(({ name }) => !again.includes(name)),
       ...(await compareWithSource(run, again, watching)),
     ];
-    for (const name of done.names) written.add(name);
     rows += done.rows;
     return true;
   };
@@ -74,11 +69,7 @@ const settle = async (run: OpenRun, following: Following, names: readonly string
   await writeBy(reconcileTables);
   // Remaining differences were blocked by keyless rows or caused by a cascade in the target.
   await writeBy(rereadTables);
-  const checks = found.map(resultOf);
-  // Nobody has decided about the rows that these writes, or the order of the changes, left in quarantine.
-  for (const table of new Set([...written, ...(await stuckTables(run.target, run.run))]))
-    checks.push({ ...(await quarantineCheck(run, table)), table });
-  return { checks, rows };
+  return { checks: found.map(resultOf), rows };
 };
 
 /** Counts are stored in the workflow history, so omit tables that cannot have changed since the load. */
@@ -103,15 +94,9 @@ const hasFailedInvariant = async ({ reports }: StepDeps, { tenant, no }: RunRef)
   );
 
 const round = async (run: OpenRun, watching: Watching, refreshesAll: boolean): Promise<StepResult> => {
-  const once = async () => {
-    const { applied, lagMs } = await applyRound(run, watching);
-    return { applied: applied + (await refreshDerived(run, watching, refreshesAll)), lagMs };
-  };
-  const countRefused = async (): Promise<number> =>
-    (await countQuarantine(run.target, run.run))
-      .filter(({ state, rule }) => state === 'open' && rule.startsWith('target.'))
-      .reduce((sum, { rows }) => sum + rows, 0);
-  const counts = { ...(await untilSettled(once, countRefused)), caughtUp: 1 };
+  const { applied, lagMs } = await applyRound(run, watching);
+  const refreshed = await refreshDerived(run, watching, refreshesAll);
+  const counts = { applied: applied + refreshed, lagMs, caughtUp: 1 };
   return passed({ counts, accounts: await changedAccounts(run) });
 };
 

@@ -12,6 +12,7 @@ import type { StepDeps } from './deps.ts';
 import type { Heartbeat } from './heartbeat.ts';
 import { copyLargeObjects } from './large-objects.ts';
 import { loadName, type RunRef, skipping, stepOfRun } from './open-run.ts';
+import { failedQuarantineChecks } from './quarantine-check.ts';
 import { ledgerOf, measuredTables, type TableCheck } from './record-measured.ts';
 import type { OpenRun } from './run-context.ts';
 import { scopeChecks } from './scope.ts';
@@ -89,5 +90,5 @@ export const verifyTouched =
         scopeChecks(deps, of, run),
       ]);
       const largeObjects = await copyLargeObjects(deps, of, run, beats.signal);
-      return stepResultOf([...tables, ...largeObjects, ...scope]);
+      return stepResultOf([...tables, ...largeObjects, ...scope, ...(await failedQuarantineChecks(run))]);
     });

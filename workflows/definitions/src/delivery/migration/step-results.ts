@@ -40,13 +40,18 @@ const waivable: readonly StepName[] = [
 /** Rows that stay in the new system, where `later-writes` lists them. Their number grows until the freeze. */
 const rowsLeftBehind = ['L0.back.listed', 'L0.back.held'];
 
-/** An acceptance covers a table's later rows, but any other finding of a rollback only as it was signed. */
+/**
+ * Rows that were quarantined since an acceptance need one of their own. In a rollback it covers a table's later rows, but any
+ * other finding only as it was signed.
+ */
 const isAccepted = (
   { record, settlesLossFirst }: WorkflowState,
   { step }: Work,
   { table, id, evidence }: Finding,
 ): boolean => {
-  const isExact = rollbackChecks.includes(step) && !(settlesLossFirst && rowsLeftBehind.includes(id));
+  const isExact = rollbackChecks.includes(step)
+    ? !(settlesLossFirst && rowsLeftBehind.includes(id))
+    : id === 'L0.held-back' && step !== 'verifyTable';
   return record.risks.some(
     (r) => r.table === table && r.finding === id && (!isExact || r.evidence === evidence),
   );
