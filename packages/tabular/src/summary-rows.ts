@@ -26,7 +26,7 @@ export const isTotalRow = (cells: readonly (string | null)[]): boolean => {
 export const isTotalIn = (cells: readonly string[], isRead: (column: number) => boolean): boolean => {
   if (isTotalRow(cells)) return true;
   const at = cells.findIndex((cell) => /^\s*[合总小]\s*计|[合总小]计\s*$/.test(cell));
-  const label = cells[at]?.replace(/.*(?=[合总小]计\s*$)/, '');
+  const label = cells[at]?.match(/[合总小]计\s*$/)?.[0] ?? cells[at];
   return label !== undefined && isTotalRow([label, ...cells.filter((_, i) => i !== at && isRead(i))]);
 };
 
@@ -56,7 +56,9 @@ export const totalLikelihood = (cells: Cells, above: Cells): 'certain' | 'possib
       : undefined;
   const [own, previous] = [cells.map(normalized), above.map(normalized)];
   const label = own[at] ?? '';
-  const group = label.replace(totalWord, '').replaceAll(/^[\s:()[\]【】*-]+|[\s:()[\]【】*-]+$/g, '');
+  const group = label
+    .replace(totalWord, '')
+    .replaceAll(/^[\s:()[\]【】*-]+|(?<![\s:()[\]【】*-])[\s:()[\]【】*-]+$/g, '');
   const isLabel = totalLabel.test(label) || /^(?:本[页月期]|总|)$/.test(group) || previous.includes(group);
   const addsNothing = own.every(
     (text, i) => i === at || text === '' || text === previous[i] || (i > at && isAmount(text)),
