@@ -164,7 +164,7 @@ export const compareAll =
       await recordChecks(deps, { ...of, load: loadName, part: 'comparison', checks });
       const largeObjects = await copyLargeObjects(deps, of, run, beats.signal);
       // The rows that others wait for may be copied only inside the freeze.
-      const quarantined = await failedQuarantineChecks(run, timingRules);
+      const quarantined = await failedQuarantineChecks(run, run.plan.loadOnly ? [] : timingRules);
       return stepResultOf(
         [...results, ...quarantined, ...largeObjects, ...(await scopeChecks(deps, of, run))],
         {
