@@ -114,7 +114,7 @@ const expectInTemporalUi = async ({ visits }, no, summary) => {
 
 const addSecondPlant = async ({ erp, call, startAgent }) => {
   const [id, folder] = ['second', erp.folderOf('second')];
-  await erp.query('production', 'CREATE DATABASE second');
+  await erp.query('legacy', 'CREATE DATABASE second');
   await erp.query(id, 'CREATE TABLE stock AS SELECT 1 AS quantity');
   await mkdir(folder);
   await writeFile(join(folder, 'VERSION'), '8.3');
