@@ -353,6 +353,14 @@ test('list and show', async () => {
     expect(show.out).toContain(shown);
 });
 
+test('show names a rollback until it has ended', async () => {
+  const rollback = { done: [], calledAt: '2026-01-05T12:00:00+08:00', reason: 'too slow' };
+  api.reply({ body: { ...run, rollback } });
+  expect((await perennial('show', 'M-1001')).out).toMatch(/Rollback +under way since 2026-01-0.*: too slow/);
+  api.reply({ body: { ...run, rollback: { ...rollback, endedAt: rollback.calledAt } } });
+  expect((await perennial('show', 'M-1001')).out).not.toContain('under way');
+});
+
 test('show says which system is in service, once a cut-over has changed it', async () => {
   const flipped = { flippedAt: '2026-01-05T12:00:00+08:00', undo: ['unfreeze', 'return-writes', 'unflip'] };
   const backOut = { reason: 'smoke', at: '2026-01-05T12:01:00+08:00' };
@@ -364,7 +372,7 @@ test('show says which system is in service, once a cut-over has changed it', asy
   expect(await shown({ cutover: flipped })).toBe('new system');
   expect(await shown({ cutover: { ...flipped, backOut } })).toBe('new system');
   expect(await shown({ cutover: { ...flipped, backOut, undo: ['unfreeze'] } })).toBe('old system');
-  const rollback = (...done: string[]) => ({ cutover: flipped, rollback: { done } });
+  const rollback = (...done: string[]) => ({ cutover: flipped, rollback: { done, reason: 'slow' } });
   expect(await shown(rollback('carry-back', 'freeze-target'))).toBe('new system');
   expect(await shown(rollback('carry-back', 'freeze-target', 'unflip'))).toBe('old system');
 });

@@ -89,6 +89,11 @@ const liveSystem = ({ cutover, rollback }: Migration): string => {
   return t(switchedBack ? 'migration.oldSystem' : 'migration.newSystem');
 };
 
+const pendingRollback = ({ rollback }: Migration): string =>
+  rollback && !rollback.endedAt && !rollback.off
+    ? t('migration.rollingBack', { since: formatTime(rollback.calledAt), reason: rollback.reason })
+    : '';
+
 /** When the current phase becomes overdue. `nextDeadline` would not do: it may be the next poll for changes. */
 const phaseDue = ({ phases, pausedAt }: Migration): string => {
   const phase = phases.at(-1);
@@ -163,6 +168,7 @@ export const migrationSheet = (run: Run, allTables = false): string => {
       backInServiceBy: formatTime(cutover?.deadlineAt),
       replicationSlot: slotText(run),
       downtime: formatDuration(run.cutover?.downtimeMs),
+      rollback: pendingRollback(run),
       liveSystem: liveSystem(run),
     }),
     cleanUpText(locale(), run.abort),

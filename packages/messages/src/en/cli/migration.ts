@@ -19,6 +19,7 @@ export const migration = {
   'migration.rate': '{rate} rows/s',
   'migration.slotLost': 'dropped at its limit; a full comparison follows',
   'migration.byAnother': '{command} (by someone who neither signed nor wrote the plan)',
+  'migration.rollingBack': 'under way since {since}: {reason}',
   'migration.oldSystem': 'old system',
   'migration.newSystem': 'new system',
   'migration.allTables':

@@ -22,6 +22,7 @@ export const migration = {
   'migration.rate': '{rate} 行/秒',
   'migration.slotLost': '已达上限并被删除，随后将全量比对',
   'migration.byAnother': '{command}（须由签署人和申请人以外的人员执行）',
+  'migration.rollingBack': '自 {since} 起进行中：{reason}',
   'migration.oldSystem': '旧系统',
   'migration.newSystem': '新系统',
   'migration.allTables': '共 {count} 张表（{states}）\n列出全部：perennial migrate show {no} --all-tables',
