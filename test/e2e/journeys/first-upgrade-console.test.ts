@@ -3,7 +3,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dayAt } from '@perennial/domain/time/china';
-import { soak } from '@perennial/testkit/env';
+import { sized, soak } from '@perennial/testkit/env';
 import { expect, test } from 'vitest';
 import { temporalUiText } from '../browser/temporal-ui.ts';
 import { fillIn, submit } from '../console/setup.ts';
@@ -115,6 +115,8 @@ const expectInTemporalUi = async ({ visits }, no, summary) => {
 const addSecondPlant = async ({ erp, call, startAgent }) => {
   const [id, folder] = ['second', erp.folderOf('second')];
   await erp.query('legacy', 'CREATE DATABASE second');
+  // The site survey would ask about other databases on the plant's server.
+  for (const name of ['legacy', 'successor']) await erp.query(id, `DROP DATABASE ${name}`);
   await erp.query(id, 'CREATE TABLE stock AS SELECT 1 AS quantity');
   await mkdir(folder);
   await writeFile(join(folder, 'VERSION'), '8.3');
@@ -169,7 +171,7 @@ const retryFailedPilot = async (world) => {
 };
 
 test('the first upgrade takes at most 12 forms and commands, and the next release one', {
-  timeout: 1_200_000,
+  timeout: sized(1_200_000, 2_000_000),
 }, async ({ annotate }) => {
   const world = await openWorld();
   const { visits, steps, call, inboxes } = world;
