@@ -100,7 +100,7 @@ test('what was corrected or waived stays so, row by row; one more of the kind is
   await settle();
   await old.query(`${bad}; DELETE FROM log WHERE said = 'gone'`);
   expect(await run.last()).toEqual([
-    'lastDelta failed',
+    'verifyTouched failed',
     expect.stringContaining('1 by the rule target.23514'),
   ]);
   expect(await held()).toMatchObject([{ decoded: { said: 'bad' } }]);

@@ -219,7 +219,11 @@ test('files are summed and renumbered, and what cannot be mapped is reported', a
     '4|丁|NULL|NULL',
   ]);
   expect(await run.disproofs()).toEqual([]);
-  expect(await run.step('lastDelta', 'verifyTouched', 'discardLoad')).toEqual([]);
+  expect(await run.step('lastDelta', 'verifyTouched')).toEqual([
+    'verifyTouched failed',
+    expect.stringContaining('1 by the rule value.decimal'),
+  ]);
+  expect(await run.step('discardLoad')).toEqual([]);
   expect(await fresh.sql(parties)).toEqual(['1|Installer|86|NULL']);
 });
 
@@ -268,7 +272,7 @@ tables:
   const counts = 'SELECT sum(read), sum(written), sum(quarantined), sum(merged) FROM perennial.chunk';
   expect(await run.load()).toEqual([]);
   await old.sql("INSERT INTO flat VALUES ('S2', 1), ('S2', 1), ('S2', 1)");
-  expect(await run.step('lastDelta')).toContain('lastDelta failed');
+  expect(await run.step('lastDelta', 'verifyTouched')).toContain('verifyTouched failed');
   expect(await run.step('applyDelta')).toEqual([]);
   expect(await fresh.sql(counts)).toEqual(['5|1|3|1']);
   await fresh.sql("INSERT INTO country VALUES (1, 'US')");
