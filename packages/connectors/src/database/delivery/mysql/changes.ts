@@ -20,7 +20,6 @@ import type { Session } from './session.ts';
 import { logTable, triggerMethods } from './triggers.ts';
 import { tableNamed } from './write.ts';
 
-/** MariaDB turns a longer list into a subquery, whose scan would lock the whole log. */
 const logPage = 900;
 
 /** Under a collation, a key also finds a row that is spelled otherwise. That is another row to us. */
@@ -89,7 +88,14 @@ const push = async (session: Session, run: string, { number, removed, added }: P
 const opOf = (text: string | null | undefined): Write['op'] =>
   text === 'put' || text === 'delete' || text === 'rekey' ? text : 'all';
 
-/** Entries are deleted by id, never by range, because they do not commit in that order. */
+/**
+ * Entries are deleted by id, never by range, because they do not commit in that order. Only a join makes the server look each
+ * one up. For `IN` it may scan the log, and the locks of a scan stop every user's write until the transaction ends.
+ */
+const deleteEntries = (ids: readonly (string | null | undefined)[]): string =>
+  `DELETE ${logTable} FROM (${ids.map((id) => `SELECT ${id} AS id`).join(' UNION ALL ')}) AS page
+   STRAIGHT_JOIN ${logTable} FORCE INDEX (PRIMARY) ON ${logTable}.id = page.id`;
+
 async function* readLog({ query }: Session, then: 'keep' | 'delete'): AsyncGenerator<Write[]> {
   for (let after = '0'; ;) {
     const page = await query(
@@ -101,10 +107,7 @@ async function* readLog({ query }: Session, then: 'keep' | 'delete'): AsyncGener
       key: encodeLine(JSON.parse(key ?? '[]')).slice(0, -1),
       op: opOf(op),
     }));
-    if (then === 'delete')
-      await query(
-        `DELETE ${logTable} FROM ${logTable} FORCE INDEX (PRIMARY) WHERE id IN (${page.map(([id]) => id)})`,
-      );
+    if (then === 'delete') await query(deleteEntries(page.map(([id]) => id)));
     after = page.at(-1)?.[0] ?? after;
   }
 }

@@ -1,4 +1,6 @@
 /** A cutover into MySQL, step by step. The oracle is plain SQL on both databases. */
+import { withMysqlTarget } from '@perennial/connectors/database/delivery/mysql/open';
+import { runName } from '@perennial/connectors/database/ledger/run-name';
 import type { TestMariadb } from '@perennial/connectors/testing/mariadb';
 import { expect, test } from 'vitest';
 import {
@@ -225,6 +227,25 @@ export const cutoverSuite = (start: () => Promise<TestMariadb>): void => {
     await t.expectEqual(own);
     await t.pass(`${backOut} stopDelta discardLoad`, { fence: 2 });
     expect(await t.fresh.sql('SELECT name FROM item')).toEqual(['installed']);
+  });
+
+  test('users go on writing while their earlier writes are being read', async () => {
+    const t = await between(`${items}; ${someItems}`, items);
+    await t.goLive();
+    const user = await sessionOf(t.fresh.erpUrl);
+    await user('SET innodb_lock_wait_timeout = 2');
+    await user("UPDATE item SET name = 'early'");
+    await withMysqlTarget(
+      { connection: 'env:NEW' },
+      async () => t.fresh.url,
+      (port) =>
+        port.cutover(runName({ tenant: 'test', no: t.run.no })).withWrites(async (writes) => {
+          expect((await Array.fromAsync(writes.log())).flat()).toHaveLength(3);
+          await user("UPDATE item SET name = 'late'");
+        }),
+    );
+    await t.rollBack();
+    expect(await t.old.sql('SELECT DISTINCT name FROM item')).toEqual(['late']);
   });
 
   test('the switch waits for no refused transaction, and a freeze waits for every accepted one', async () => {
