@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { databaseSize, inDialect } from '@perennial/domain/prevention/probe/built-in-queries';
+import { databaseSize, inDialect, serverVersion } from '@perennial/domain/prevention/probe/built-in-queries';
 import { defaultChecklist } from '@perennial/features/prevention/health-check/rules/checklist';
 import { judgeProbe, judgeTableGrowth } from '@perennial/features/prevention/health-check/rules/judge';
 import { judgeSlowQueries } from '@perennial/features/prevention/health-check/rules/slow-queries';
@@ -9,6 +9,21 @@ import { expect, onTestFinished, test } from 'vitest';
 import { mariadbMissing, startMariadb } from '../testing/mariadb.ts';
 import { startPostgres, startSystemPostgres, systemPostgres } from '../testing/postgres.ts';
 import { runProbe } from './run.ts';
+
+/** The checks' own statements are no evidence that the ERP's queries are fast. */
+const expectPassOnlyInUse = async (run, admin) => {
+  const judge = async () =>
+    judgeSlowQueries({ max: 60_000 }, await run(itemOf('slow-queries').probe), '2026-01-01').outcome;
+  const probes = [
+    serverVersion,
+    databaseSize.postgresql,
+    ...defaultChecklist.flatMap(({ probe }) => probe ?? []),
+  ];
+  for (let i = 0; i < 6; i += 1) for (const probe of probes) await run(probe);
+  expect(await judge()).toBe('inconclusive');
+  for (let i = 0; i < 5; i += 1) await admin.query('SELECT count(*) FROM lot');
+  expect(await judge()).toBe('passed');
+};
 
 test('the default checklist runs on PostgreSQL, and passes nothing that the role cannot see', async () => {
   const server = await startPostgres(['-c', 'shared_preload_libraries=pg_stat_statements']);
@@ -45,6 +60,7 @@ test('the default checklist runs on PostgreSQL, and passes nothing that the role
   await admin.query(`INSERT INTO lot SELECT repeat('x', 1000) FROM generate_series(1, 8000)`);
   const grown = await judge('table-growth', 'watcher', first.sizes);
   expect([grown.outcome, grown.evidence[0]]).toEqual(['failed', expect.stringContaining('public.lot')]);
+  await expectPassOnlyInUse((probe) => runAs('watcher', server.url, probe), admin);
 });
 
 const itemOf = (id) => defaultChecklist.find((one) => one.id === id);
@@ -117,6 +133,7 @@ test.skipIf(mariadbMissing)('the default checklist runs on MariaDB', async () =>
   expect(judgeProbe({ ...long, min: 1 }, await run(long.probe)).outcome).toBe('passed');
   expect(judgeTableGrowth(growth, await run(growth.probe)).sizes).toEqual([{ table: 'lot', bytes: 16_384 }]);
   expect((await run(databaseSize.postgresql)).value).toBe(16_384);
+  await expectPassOnlyInUse(run, admin);
 });
 
 test.skipIf(mariadbMissing)(

@@ -130,3 +130,17 @@ test.each(Object.entries({ noConnection, notSigned, noJobHistory }))(
     expect(items.find(({ id }) => id === 'failed-jobs')).toMatchObject({ note, evidence: [] });
   },
 );
+
+test('each check measures the database’s size anew', async () => {
+  const [check] = (await t.store.healthChecks.list(t.scope, { state: 'running' })).items;
+  const site = {
+    ...(await t.store.registers.get(t.scope, 'sites', check.sites[0])),
+    connection: 'secret:DB',
+  };
+  const store = { ...t.store, registers: { ...t.store.registers, get: async () => site } };
+  for (const value of [44_000_000, 56_000_000]) {
+    const runCheck = async () => ({ outcome: 'ok', value, rows: [[`${value}`]], evidence: '' });
+    const { items } = await checkSite({ ...t.deps, store, runCheck }, t.scope, check, site.id);
+    expect(JSON.stringify(items)).toContain(`database ${value / 1e6} MB`);
+  }
+});

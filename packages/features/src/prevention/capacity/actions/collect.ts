@@ -32,17 +32,17 @@ export const capacityProbes = async (
   return probes;
 };
 
-/** Collects each resource that has no sample of today yet. */
+/** Collects each resource that has no sample of today yet, or with `again` every one. */
 export const collectAt = async (
   deps: ProbingDeps,
   scope: Scope,
   site: Site,
-  withDefault: boolean,
+  { withDefault, again = false }: { withDefault: boolean; again?: boolean },
 ): Promise<void> => {
   const day = dayAt(site.timeZone, deps.now());
   for (const [resource, probe] of await capacityProbes(deps.store, scope, site, withDefault)) {
     const known = await deps.store.capacitySeries.get(scope, `${site.id}.${resource}`);
-    if (known?.collected?.day === day && known.collected.error === undefined) continue;
+    if (!again && known?.collected?.day === day && known.collected.error === undefined) continue;
     const check = { id: `capacity/${resource}`, probe };
     const result = await runInDialect(deps, scope, site, check);
     const sample = sampleIn(result);
@@ -65,12 +65,9 @@ export const collectCapacity = async (deps: ProbingDeps): Promise<void> => {
     const collect = async (site: Site): Promise<void> => {
       const contract = await store.contracts.inForce(scope, site.customer, now(), site.id);
       if (!contract) return;
-      await collectAt(
-        deps,
-        scope,
-        site,
-        plans.some((plan) => plan.tenant === tenant && plan.id === contract.id),
-      );
+      await collectAt(deps, scope, site, {
+        withDefault: plans.some((plan) => plan.tenant === tenant && plan.id === contract.id),
+      });
       for (const series of (await store.capacitySeries.list(scope, { site: site.id })).items)
         await followForecast(deps, series);
     };

@@ -58,12 +58,10 @@ export const checkSite = async (
     const items = checklist.map((item) => ({ id: item.id, name: item.name, ...inconclusive('noValue') }));
     return { site: id, name: id, checkedAt: now(), items };
   }
-  await collectAt(
-    deps,
-    scope,
-    site,
-    checklist.some(({ resource }) => resource === 'database'),
-  );
+  await collectAt(deps, scope, site, {
+    withDefault: checklist.some(({ resource }) => resource === 'database'),
+    again: true,
+  });
   const [monitoring, series, earlier, plan] = await Promise.all([
     monitoringOf(store, scope, id, { from: check.from, to: check.openedAt }),
     store.capacitySeries.list(scope, { site: id }),

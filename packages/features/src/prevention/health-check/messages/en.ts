@@ -157,7 +157,7 @@ export const texts = {
   'note.nearlyFull': 'Nearly at its limit',
   'note.noJobHistory': 'MySQL keeps no history of its events, so this needs a query of the ERP’s job table',
   'note.noStatements':
-    'No query is recorded with at least {minCalls} runs. MySQL and MariaDB record them only with performance_schema = ON, and PostgreSQL shows them only to pg_monitor',
+    'No query of the ERP is recorded with at least {minCalls} runs. If it was in use, MySQL and MariaDB need performance_schema = ON, and PostgreSQL a role with pg_monitor',
   'note.sinceReset':
     'Mean since the database last reset its statistics, of queries that ran at least {minCalls} times',
   'note.sinceCheck': 'Mean since the check of {date}, of queries that ran at least {minCalls} times',

@@ -155,7 +155,7 @@ export const texts = {
   'note.nearlyFull': '接近上限',
   'note.noJobHistory': 'MySQL 不保存定时事件的执行记录，须改为查询 ERP 的任务表',
   'note.noStatements':
-    '没有执行 {minCalls} 次以上的查询记录。MySQL 和 MariaDB 须设置 performance_schema = ON，PostgreSQL 须授予 pg_monitor',
+    '没有执行 {minCalls} 次以上的 ERP 查询记录。若系统确有使用，MySQL 和 MariaDB 须设置 performance_schema = ON，PostgreSQL 须授予 pg_monitor',
   'note.sinceReset': '数据库上次重置统计以来的平均值，仅统计执行 {minCalls} 次以上的查询',
   'note.sinceCheck': '{date} 巡检以来的平均值，仅统计执行 {minCalls} 次以上的查询',
   'summary.checked': '巡检 {sites} 个站点，共 {all} 个检查项，其中 {passed} 项正常。',

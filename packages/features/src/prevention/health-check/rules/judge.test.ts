@@ -27,7 +27,7 @@ test.each([
     'has been tuned',
     [100, 500_000],
     [200, 501_000],
-    { outcome: 'passed', value: 10, evidence: ['10 ms · SELECT'] },
+    { outcome: 'passed', value: 10, evidence: ['10 ms · SELECT * FROM lot'] },
   ],
   ['takes no time', [100, 0], [200, 0], { outcome: 'passed', evidence: [] }],
   ['was reset', [100, 1_000], [10, 20_000], { outcome: 'failed', value: 2_000 }],
@@ -36,7 +36,7 @@ test.each([
   const judge = ([calls, total], date, before?) =>
     judgeSlowQueries(
       { max: 1_000 },
-      { outcome: 'ok', rows: [[total / calls, 'SELECT', 7, calls, total].map(String)] },
+      { outcome: 'ok', rows: [[total / calls, 'SELECT * FROM lot', 7, calls, total].map(String)] },
       date,
       before,
     );

@@ -5,6 +5,15 @@ import type { ProbeResult } from '@perennial/domain/prevention/probe/rules';
 import type { ChecklistItem } from '../rules.ts';
 import { inconclusive, judgeProbe, type Verdict, within } from './judge.ts';
 
+/** Any connection makes these, Perennial's own included. Their text is cut at 200 characters, so a catalog's name may be missing. */
+const housekeeping = [
+  /^(SET|SHOW|START|BEGIN|COMMIT|ROLLBACK|USE|DECLARE|FETCH|CLOSE)\b/i,
+  /^SELECT\b(?!.*\bFROM\b).{0,100}$/is,
+  /information_schema|\bpg_|@@|avg_timer_wait|trx_started|queryid/i,
+];
+const isHousekeeping = (text: string | null | undefined): boolean =>
+  housekeeping.some((pattern) => pattern.test(text ?? ''));
+
 export const judgeSlowQueries = (
   item: ChecklistItem,
   result: ProbeResult,
@@ -38,5 +47,7 @@ export const judgeSlowQueries = (
     item,
     means.slice(0, 5).flatMap(({ ms, text }) => (ms > 0 ? `${ms} ms · ${text}` : [])),
   );
+  if (verdict.outcome === 'passed' && means.every(({ text }) => isHousekeeping(text)))
+    return { ...inconclusive('noStatements'), counters };
   return { ...verdict, note: before ? 'sinceCheck' : 'sinceReset', date: before?.date, counters };
 };
