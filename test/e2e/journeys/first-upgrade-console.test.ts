@@ -3,7 +3,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dayAt } from '@perennial/domain/time/china';
-import { sized, soak } from '@perennial/testkit/env';
+import { soak } from '@perennial/testkit/env';
 import { expect, test } from 'vitest';
 import { temporalUiText } from '../browser/temporal-ui.ts';
 import { fillIn, submit } from '../console/setup.ts';
@@ -171,7 +171,7 @@ const retryFailedPilot = async (world) => {
 };
 
 test('the first upgrade takes at most 12 forms and commands, and the next release one', {
-  timeout: sized(1_200_000, 2_000_000),
+  timeout: 1_200_000,
 }, async ({ annotate }) => {
   const world = await openWorld();
   const { visits, steps, call, inboxes } = world;

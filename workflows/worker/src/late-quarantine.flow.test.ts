@@ -95,7 +95,7 @@ const migrateWhileStockMoves = async (old) => {
   onTestFinished(() => stopped.abort());
   await run.toGo();
   await run.cutOver();
-  expect(await refusal).toMatch(/frozen|read-only|stands still|takes no writes/i);
+  expect(await refusal).toMatch(/frozen|read-only|takes no writes/i);
   const all = 'SELECT last_movement, (SELECT count(*) FROM movement) FROM stock';
   expect(await fresh.run(all)).toEqual(await old.run(all));
 };

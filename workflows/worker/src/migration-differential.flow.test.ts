@@ -82,7 +82,7 @@ const migrate = async (erp: Erp, old: TestDatabase, fresh: TestDatabase, createT
   await run.cutOver();
   const { writes, refusal } = await writer.ended;
   expect(writes).toBeGreaterThan(20);
-  expect(refusal).toMatch(/frozen|read-only|stands still|takes no writes/i);
+  expect(refusal).toMatch(/frozen|read-only|takes no writes/i);
   expect(await contents(fresh, erp)).toEqual(await contents(old, erp));
   expect(await run.disproofs()).toEqual([]);
 
