@@ -64,6 +64,15 @@ test('sealing comes first, and where that is refused nothing is saved', async ()
   expect(api.seen.map(({ path }) => path)).toEqual(['/v1/reports/quarterly']);
 });
 
+test('sending seals too, so --seal beside it asks for no signatures', async () => {
+  api.reply({ body: {} }, { body: { any: 'bytes' } });
+  expect((await perennial(...asked, '--send', '--seal')).code).toBe(0);
+  expect(api.seen.map(({ path }) => path)).toEqual([
+    '/v1/reports/quarterly/send',
+    '/exports/quarterly.pdf?contract=acme-2026&period=2026Q3&lang=en',
+  ]);
+});
+
 test('a report needs a contract and a period', async () => {
   expect((await perennial('--period', '2026Q3')).code).toBe(2);
   expect((await perennial('--contract', 'acme-2026')).code).toBe(2);

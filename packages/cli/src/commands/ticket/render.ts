@@ -50,18 +50,22 @@ const mostUrgent = (clocks: Clock[]): Clock | undefined =>
     .filter(({ state }) => state === 'running' || state === 'paused')
     .sort((a, b) => a.remainingMs - b.remainingMs)[0];
 
+const stateText = ({ state, mergedInto }: Ticket): string =>
+  mergedInto ? t('ticket.merged') : named('ticketState', state);
+
 export const ticketsTable = (tickets: Ticket[]): string =>
   wideTable(
-    tickets.map(({ no, level, state, clocks, site, module, sources, assignee, group, title }) => {
+    tickets.map((ticket) => {
+      const { no, level, clocks, assignee, group, title } = ticket;
       const clock = mostUrgent(clocks);
       return {
         no,
         level,
-        state: named('ticketState', state),
+        state: stateText(ticket),
         sla: clock && `${named('clock', clock.name)} ${named('clockState', clock.state)}`,
         remaining: clock && timeLeft(clock),
-        site: marked({ site, module, sources }, 'site'),
-        module: marked({ site, module, sources }, 'module'),
+        site: marked(ticket, 'site'),
+        module: marked(ticket, 'module'),
         assignee: assignee ?? group,
         title,
       };
@@ -70,7 +74,7 @@ export const ticketsTable = (tickets: Ticket[]): string =>
 
 export const ticketSheet = (ticket: Ticket): string =>
   paragraphs(
-    joined('  ', ticket.no, ticket.level, named('ticketState', ticket.state), oneLine(ticket.title)),
+    joined('  ', ticket.no, ticket.level, stateText(ticket), oneLine(ticket.title)),
     facts({
       customer: ticket.customer,
       site: marked(ticket, 'site'),

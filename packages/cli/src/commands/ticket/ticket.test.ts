@@ -114,6 +114,13 @@ test('an empty list says so', async () => {
   expect((await perennial('ticket', 'list', '--lang', 'zh-CN')).out).toBe('暂无记录。\n');
 });
 
+test('a merged ticket is named as in the console, and not as cancelled', async () => {
+  const merged = { ...aTicket(), state: 'cancelled', mergedInto: 'T-1002' };
+  api.reply({ body: { items: [merged] } }, { body: merged });
+  for (const argv of [['list'], ['show', 'T-1001']])
+    expect((await perennial('ticket', ...argv, '--lang', 'en')).out).toMatch(/T-1001 +P1 +Merged/);
+});
+
 test('show gives facts, clocks and next steps under Chinese headings when asked', async () => {
   api.reply({ body: aTicket() });
   const { out } = await perennial('ticket', 'show', 'T-1001', '--lang', 'zh-CN');

@@ -35,6 +35,7 @@ export const ticket = {
   'ticket.boardCounts': '{open, plural, one {# open ticket} other {# open tickets}} · {breached} breached',
   'ticket.replayTarget': 'Give either a delivery ID, or --all or filters such as --webhook.',
   'ticket.replayed': '{replayed, plural, one {# delivery} other {# deliveries}} queued again.',
+  'ticket.merged': 'Merged',
   'ticket.bulkDone': 'done',
   'ticket.bulkFailed': '{failed} of {total} tickets were not changed.',
   'heading.tags': 'Tags',

@@ -38,6 +38,7 @@ export const ticket = {
   'ticket.boardCounts': '未结工单 {open} 张 · 已超时 {breached} 张',
   'ticket.replayTarget': '请指定投递 ID，或使用 --all、--webhook 等筛选条件，二者只能选其一。',
   'ticket.replayed': '已将 {replayed} 条投递重新加入发送队列。',
+  'ticket.merged': '已合并',
   'ticket.bulkDone': '完成',
   'ticket.bulkFailed': '{total} 张工单中有 {failed} 张未能更新。',
   'heading.tags': '标签',
