@@ -10,7 +10,6 @@ const minWords = 3;
 
 /** The same words, for different things. */
 const homonyms = [
-  'It then counts as delivered under the contract.',
   'Mark as read',
   'Not checked yet',
   'Nothing is open.',

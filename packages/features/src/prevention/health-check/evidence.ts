@@ -1,32 +1,26 @@
-import { isConclusive, itemCoverage } from '@perennial/domain/contracts/coverage/rules';
 import type { Evidence } from '@perennial/domain/contracts/obligation/rules';
 import type { Prevention } from '@perennial/domain/contracts/quarterly-report/prevention/rules';
 import { inBoth } from '@perennial/messages/customers/contract-year';
 import type { EvidenceSource, FiguresQuery, ServiceEvidence } from '../../platform/evidence/source.ts';
+import { completesObligation } from './rules/obligation.ts';
 import { countOutcomes } from './rules.ts';
 
-/** A check of only some sites, or one that is inconclusive at any, completes no obligation. */
 const healthCheckEvidence: EvidenceSource = async ({ store, scope, contract }) => {
   const { items } = await store.healthChecks.list(scope, { contract: contract.id, state: 'sent' });
-  return items.flatMap(({ no, key, openedAt, signature, partial, results }): Evidence | [] =>
-    signature
-      ? {
-          id: `health-check/${no}`,
-          service: 'operations',
-          basis: 'signed',
-          at: signature.at,
-          kind:
-            partial ||
-            results.length === 0 ||
-            !results.every(({ items }) => isConclusive(itemCoverage(items)))
-              ? undefined
-              : 'health-check',
-          about: key.startsWith('due/') ? Number(key.slice(4)) : openedAt,
-          title: inBoth((t) => t('evidence.healthCheck', { no, ...countOutcomes(results) })),
-          link: `/health-checks/${no}`,
-        }
-      : [],
-  );
+  return items.flatMap((check): Evidence | [] => {
+    const { no, key, openedAt, signature, results } = check;
+    if (!signature) return [];
+    return {
+      id: `health-check/${no}`,
+      service: 'operations',
+      basis: 'signed',
+      at: signature.at,
+      kind: completesObligation(check) ? 'health-check' : undefined,
+      about: key.startsWith('due/') ? Number(key.slice(4)) : openedAt,
+      title: inBoth((t) => t('evidence.healthCheck', { no, ...countOutcomes(results) })),
+      link: `/health-checks/${no}`,
+    };
+  });
 };
 
 const figures = async ({ store, scope, contract, from, to }: FiguresQuery): Promise<Prevention> => {

@@ -11,7 +11,9 @@ export const summary = {
   'title': 'Health check of {customer} ({no})',
   'request': 'You have reviewed the report, and agree that it is sent to the customer.',
   'results': 'Passed: {passed}. Failed: {failed}. Inconclusive: {inconclusive}.',
-  'money': 'It then counts as delivered under the contract.',
+  'money': 'It then counts against the contract’s entitlement.',
+  'noObligation':
+    'It completes no obligation of the contract year. That needs every site, with results for at least half of its items.',
   'failed': 'Signing does not resolve the failed items ({failed}).',
   'risk': 'A signed report cannot be edited.',
   'inconclusive': 'Items without a result: {inconclusive}.',

@@ -14,6 +14,7 @@ export const summary = {
   'request': '确认已审核此报告，同意发送给客户。',
   'results': '正常 {passed} 项，异常 {failed} 项，无法判定 {inconclusive} 项。',
   'money': '发送后按合同计入服务额度。',
+  'noObligation': '本次巡检不算完成年度履约事项：须覆盖全部站点，且每个站点至少一半的检查项有结果。',
   'failed': '签署不代表 {failed} 项异常已经解决。',
   'risk': '签署后不能修改。',
   'inconclusive': '有 {inconclusive} 项未取得结果。',
