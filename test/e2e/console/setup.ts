@@ -133,7 +133,13 @@ export const setupJourneys = (its: Its): void => {
       version: 2,
       levels: { ...first?.levels, P3 },
     });
+  });
 
+  test('a lead amends that contract with its sites, a penalty, a text clause and tax', async () => {
+    const { visits, aside, scope } = its();
+    await visits.become('lead');
+    const page = await visits.open('/contracts/kangda-care');
+    const dialog = page.getByRole('dialog');
     await page.getByRole('button', { name: 'Amend', exact: true }).click();
     await page.getByRole('menuitem', { name: 'All terms' }).click();
     await page.getByRole('combobox', { name: 'Covered sites' }).focus();
