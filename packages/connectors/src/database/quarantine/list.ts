@@ -66,21 +66,15 @@ export const listQuarantine = async (
   });
 };
 
-/** Counts quarantined rows by table, rule and state. */
-export const countQuarantine = async (
-  client: pg.Client,
-  run: string,
-): Promise<{ name: string; rule: string; state: string; rows: number }[]> => {
+export type OpenCount = { name: string; rule: string; rows: number };
+
+/** Counts the open quarantined rows by table and rule. */
+export const countOpenRows = async (client: pg.Client, run: string): Promise<OpenCount[]> => {
   const rows = await textRows(
     client,
-    `SELECT name, r->>'rule', state, count(*) FROM perennial.quarantine, jsonb_array_elements(reasons) r
-     WHERE run = $1 GROUP BY 1, 2, 3 ORDER BY 1, 2, 3`,
+    `SELECT name, r->>'rule', count(*) FROM perennial.quarantine, jsonb_array_elements(reasons) r
+     WHERE run = $1 AND state = 'open' GROUP BY 1, 2 ORDER BY 1, 2`,
     [run],
   );
-  return rows.map(([name, rule, state, count]) => ({
-    name: name ?? '',
-    rule: rule ?? '',
-    state: state ?? '',
-    rows: Number(count),
-  }));
+  return rows.map(([name, rule, count]) => ({ name: name ?? '', rule: rule ?? '', rows: Number(count) }));
 };

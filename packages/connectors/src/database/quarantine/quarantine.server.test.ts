@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Copy, CopyWorld, sameRow } from '../testing/copy-world.ts';
 import { quarantinedByRule } from './by-rule.ts';
-import { countQuarantine, listQuarantine } from './list.ts';
+import { countOpenRows, listQuarantine } from './list.ts';
 import { fixRow, waiveRow } from './settle-row.ts';
 
 let world: CopyWorld;
@@ -81,10 +81,7 @@ test('a waived row stays out, with who and why; it cannot be mended afterwards',
   expect(kept?.settled).toMatchObject({ by: 'lei', why: 'a test entry' });
   expect(await quarantinedByRule(world.target, run)).toContainEqual(expect.objectContaining(waiver));
   expect(await world.totals(run)).toEqual({ read: '4', written: '2', quarantined: '2', merged: '0' });
-  expect(await countQuarantine(world.target, run)).toEqual([
-    { name: 'waived', rule: 'target.22001', state: 'open', rows: 1 },
-    { name: 'waived', rule: 'target.23505', state: 'waived', rows: 1 },
-  ]);
+  expect(await countOpenRows(world.target, run)).toEqual([{ name: 'waived', rule: 'target.22001', rows: 1 }]);
 });
 
 test('pages follow each other without a gap, and rules filter', async () => {

@@ -5,7 +5,7 @@
  */
 import { reconcileTable } from '@perennial/connectors/database/delta/reconcile';
 import { forgetSettled } from '@perennial/connectors/database/quarantine/forget-settled';
-import { countQuarantine } from '@perennial/connectors/database/quarantine/list';
+import { countOpenRows } from '@perennial/connectors/database/quarantine/list';
 import { isKeyless } from '@perennial/domain/delivery/migration/plan/keyless';
 import { isFileSource } from '@perennial/domain/delivery/migration/plan/source-kind';
 import { withSource } from './open-run.ts';
@@ -20,9 +20,7 @@ const maxPasses = 5;
 type Suspects = { tables: Set<string>; rows: number };
 
 const suspectsOf = async ({ target, run }: OpenTarget): Promise<Suspects> => {
-  const counts = (await countQuarantine(target, run)).filter(
-    ({ rule, state }) => state === 'open' && timingRules.includes(rule),
-  );
+  const counts = (await countOpenRows(target, run)).filter(({ rule }) => timingRules.includes(rule));
   return {
     tables: new Set(counts.map(({ name }) => name)),
     rows: counts.reduce((sum, { rows }) => sum + rows, 0),

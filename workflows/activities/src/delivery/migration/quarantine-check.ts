@@ -1,4 +1,4 @@
-import { countQuarantine } from '@perennial/connectors/database/quarantine/list';
+import { countOpenRows, type OpenCount } from '@perennial/connectors/database/quarantine/list';
 import type { CheckResult } from '@perennial/domain/delivery/migration/verdict/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
 import type { TableCheck } from './record-measured.ts';
@@ -7,15 +7,10 @@ import type { OpenTarget } from './run-context.ts';
 /** Rejections that depend on when other rows were read: by a foreign key, a unique key or a lookup. */
 export const timingRules = ['target.23503', 'target.23505', 'key.collision', 'lookup.missing'];
 
-type Count = { name: string; rule: string; rows: number };
+const openCounts = async ({ target, run }: OpenTarget): Promise<Map<string, OpenCount[]>> =>
+  Map.groupBy(await countOpenRows(target, run), ({ name }) => name);
 
-const openCounts = async ({ target, run }: OpenTarget): Promise<Map<string, Count[]>> =>
-  Map.groupBy(
-    (await countQuarantine(target, run)).filter(({ state }) => state === 'open'),
-    ({ name }) => name,
-  );
-
-const checkOf = (open: readonly Count[] = []): CheckResult => ({
+const checkOf = (open: readonly OpenCount[] = []): CheckResult => ({
   level: 'L0',
   id: 'held-back',
   verdict: open.length === 0 ? 'passed' : 'failed',
