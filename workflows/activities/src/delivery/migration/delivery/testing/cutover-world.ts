@@ -18,6 +18,7 @@ export const beforeFlip = 'freeze barrier lastDelta verifyTouched verifyInvarian
 const afterCheck = 'freezeTarget applyReverse verifyReverse';
 export const beforeUnflip = `applyReverse checkReverse ${afterCheck}`;
 export const backOut = 'unflip returnWrites stopReverse unfreeze';
+export const refused = /not in service|takes no writes/;
 export const saying = (...texts: string[]) => texts.map((text) => expect.stringContaining(text));
 
 export const leftIn = async ({ sql }: Database) => [
