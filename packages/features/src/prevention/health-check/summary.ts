@@ -1,3 +1,4 @@
+import { minimumCoverage } from '@perennial/domain/contracts/coverage/rules';
 import { summarize } from '@perennial/domain/platform/approval/summary';
 import type { Summary } from '@perennial/domain/platform/signature/rules';
 import { defineMessages } from '@perennial/messages/translate';
@@ -15,7 +16,7 @@ export const healthCheckSummary = (check: HealthCheck): Summary => {
     title: t('title', { no, customer }),
     request: t('request'),
     changes: [t('results', { passed, failed, inconclusive })],
-    money: [t('money'), !completesObligation(check) && t('noObligation')],
+    money: [t('money'), !completesObligation(check) && t('noObligation', { percent: minimumCoverage.items })],
     time: [common('atOnce')],
     risk: [failed > 0 && t('failed', { failed }), t('risk')],
     unchecked: [inconclusive > 0 && t('inconclusive', { inconclusive }), t('unchecked')],

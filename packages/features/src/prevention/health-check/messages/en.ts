@@ -13,7 +13,7 @@ export const summary = {
   'results': 'Passed: {passed}. Failed: {failed}. Inconclusive: {inconclusive}.',
   'money': 'It then counts against the contract’s entitlement.',
   'noObligation':
-    'It completes no obligation of the contract year. That needs every site, with results for at least half of its items.',
+    'It completes no obligation of the contract year. That needs every site, with results for at least {percent} % of its items.',
   'failed': 'Signing does not resolve the failed items ({failed}).',
   'risk': 'A signed report cannot be edited.',
   'inconclusive': 'Items without a result: {inconclusive}.',
@@ -44,7 +44,8 @@ export const help = {
   'health-check --contract': 'only this contract',
   'health-check --state': 'only this state',
   'health-check --site': 'site ID',
-  'health-check run --reviewer': 'role that signs the report (default: engineer)',
+  'health-check run --reviewer':
+    'role that signs the report (default: engineer; in a small team, a colleague can substitute)',
   'health-check run': 'check a contract’s sites now',
   'health-check --ticket': 'the service request that ordered it, or none (default: the open one)',
   'health-check list': 'list health checks',
