@@ -7,8 +7,8 @@ import { createRecords } from './screen-records.ts';
 import { nameOf, screensOf } from './screens.ts';
 import type { Its } from './world.ts';
 
-/** The time limit of one round. */
-export const roundTimeout = 900_000;
+/** A round has some 200 screens, of up to 10 s each on a busy machine. A screen that never settles fails after a minute. */
+export const roundTimeout = 3_600_000;
 
 /** `seen`: selectors of the parts that are on an earlier screen of this role, too. */
 export type Check = (page: Page, seen: string[]) => Promise<string[]>;

@@ -40,7 +40,7 @@ const crowdedOn = async (page: Page): Promise<string[]> => {
 
 // Two subjects share this round, because showing a screen costs more than checking it.
 test('every word is translated and fits when it grows, and the dark scheme meets WCAG', {
-  timeout: 2 * roundTimeout,
+  timeout: roundTimeout,
 }, async () => {
   const check: Check = async (page, seen) => [
     ...(await barriersOn(page, seen)),
