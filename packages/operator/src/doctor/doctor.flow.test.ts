@@ -1,4 +1,6 @@
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { demoCalendar } from '@perennial/devstack/demo/contracts';
 import { temporalOf } from '@perennial/devstack/env';
@@ -110,6 +112,14 @@ test('workers that Temporal still lists fail when they are silent or, locally, d
   expect((await checkWorkers(temporal, () => Date.now() + 200_000)).status).toBe('failed');
   const down = await checkWorkers(temporal, Date.now, { worker: `http://${await stoppedServer()}` });
   expect(down).toMatchObject({ status: 'failed', remedy: expect.stringContaining('log/worker.log') });
+});
+
+test('a worker that responds late is ready', async () => {
+  const slow = createServer((_, response) => setTimeout(() => response.end(), 6_000)).listen(0, '127.0.0.1');
+  onTestFinished(() => slow[Symbol.asyncDispose]());
+  await once(slow, 'listening');
+  const worker = `http://127.0.0.1:${slow.address().port}`;
+  expect(await checkWorkers(temporal, Date.now, { worker })).toMatchObject({ status: 'ok' });
 });
 
 const needStore = {

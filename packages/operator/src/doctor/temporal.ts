@@ -37,8 +37,9 @@ export const checkTemporal = (temporal: RemoteTemporal): Promise<Finding> =>
     ),
   );
 
+/** A dead worker refuses at once. One on a busy machine responds late, and needs no restart. */
 const isReady = (url: string): Promise<boolean> =>
-  fetch(`${url}/readyz`, { signal: AbortSignal.timeout(5_000) }).then(
+  fetch(`${url}/readyz`, { signal: AbortSignal.timeout(30_000) }).then(
     ({ ok }) => ok,
     () => false,
   );
