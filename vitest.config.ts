@@ -83,8 +83,9 @@ export default defineConfig(({ mode }) => {
         }),
         project('journey', {
           globalSetup: ['./test/e2e/global-setup.ts'],
-          testTimeout: soak ? 600_000 : 120_000,
-          hookTimeout: 180_000,
+          // Each wait has its own limit. These allow for a machine that is busy with two other journeys.
+          testTimeout: soak ? 600_000 : 240_000,
+          hookTimeout: 360_000,
           // Each look at a page takes CPU from the work that is waited for.
           expect: { poll: { timeout: 60_000, interval: 200 } },
         }),

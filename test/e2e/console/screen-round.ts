@@ -28,7 +28,7 @@ export const setUpScreens = (its: Its): ScreenRound => {
   let screens: Screens = [];
   beforeAll(async () => {
     screens = screensOf(await createRecords(its()));
-  }, 360_000);
+  });
 
   const checkScreens: ScreenRound['checkScreens'] = async (lang, check, colorScheme = 'light') => {
     const { visits } = its();

@@ -171,7 +171,7 @@ const retryFailedPilot = async (world) => {
 };
 
 test('the first upgrade takes at most 12 forms and commands, and the next release one', {
-  timeout: 1_200_000,
+  timeout: 2_400_000,
 }, async ({ annotate }) => {
   const world = await openWorld();
   const { visits, steps, call, inboxes } = world;

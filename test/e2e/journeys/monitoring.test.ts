@@ -78,7 +78,7 @@ beforeAll(async () => {
   await api('PUT', '/v1/registers/interfaces', {
     rows: [{ id: 'plant-mes', site: 'plant', kind: 'MES', name: 'MES', owner: 'li-wei' }],
   });
-}, 180_000);
+});
 afterAll(async () => {
   erp.closeAllConnections();
   erp.close();
@@ -104,7 +104,7 @@ test('an outage opens a P1 beside a hanging probe, and its recovery is noted', a
     'alert-ended',
   );
   expect((await api('GET', '/v1/sites/plant/availability')).downMs).toBeGreaterThan(0);
-}, 120_000);
+});
 
 test('a job that stops sending heartbeats opens a ticket', async () => {
   const { heartbeatUrl } = await monitor('job', { probe: { how: 'heartbeat', graceMs: 3_600_000 } });
@@ -116,7 +116,7 @@ test('a job that stops sending heartbeats opens a ticket', async () => {
     level: 'P2',
     description: expect.stringContaining('The last heartbeat'),
   });
-}, 120_000);
+});
 
 test.skipIf(!existsSync('/usr/bin/prometheus-alertmanager'))(
   'Prometheus feeds an interface monitor, and Alertmanager the alert hook',

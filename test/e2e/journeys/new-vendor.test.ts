@@ -153,4 +153,4 @@ test('the manual takes a new vendor from an empty machine to a closed ticket, an
     /^ok +smtp .* accepts the connection/m,
   );
   expect(await shell('cat data/settings.json')).toContain('MAIL_FROM');
-}, 700_000);
+}, 1_800_000);
