@@ -118,6 +118,5 @@ export const serviceSpec = (
   cwd: process.cwd(),
   log: join(place.dir, 'log', `${process_.name}.log`),
   graceMs: 12_000,
-  readyWithinMs: 90_000,
   ready: () => answersReady(ports[process_.name], env.HOST),
 });

@@ -97,7 +97,6 @@ export const startReplicaSet = async (
         cwd: place.dir,
         log: join(place.dir, 'log', `${name}.log`),
         graceMs: 500,
-        readyWithinMs: 180_000,
         ready: async () => {
           if (!(await accepts(port))) return false;
           const hello = await send('', name, { hello: 1 });

@@ -109,7 +109,6 @@ export const prepareTemporal = async (
     cwd: place.dir,
     log: join(place.dir, 'log', `temporal-${name}.log`),
     graceMs: 500,
-    readyWithinMs: 120_000,
     // Temporal's own worker serves no gRPC.
     ready: () => accepts(name === 'worker' ? rpc.membershipPort : rpc.grpcPort),
   }));

@@ -61,7 +61,6 @@ test('under load, a build is rolled out and rolled back, and another replaces it
         cwd: roots[build],
         log: join(dir, 'log', `${name}-${build}.log`),
         graceMs: 12_000,
-        readyWithinMs: 240_000,
         ready: () => answersReady(port),
       },
       { detached: false, onSpawn: () => {} },

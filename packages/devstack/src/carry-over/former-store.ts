@@ -35,7 +35,6 @@ export const formerStoreSpec = async (
     cwd: place.dir,
     log: join(place.dir, 'log', 'former-store.log'),
     graceMs: 8_000,
-    readyWithinMs: 120_000,
     ready: () => accepts(port),
   };
 };

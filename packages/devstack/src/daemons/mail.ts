@@ -27,6 +27,5 @@ export const mailSpec = (place: Place, ports: Ports): ChildSpec => ({
   cwd: place.dir,
   log: join(place.dir, 'log', 'mail.log'),
   graceMs: 3_000,
-  readyWithinMs: 20_000,
   ready: async () => (await accepts(ports.smtp)) && (await answersReady(ports.mailUi)),
 });

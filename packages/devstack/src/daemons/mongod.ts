@@ -66,7 +66,6 @@ export const mongodSpec = async (options: MongodOptions): Promise<ChildSpec> => 
     cwd: place.dir,
     log: join(place.dir, 'log', 'store.log'),
     graceMs: 20_000,
-    readyWithinMs: 120_000,
     ready: async () => {
       if (!(await accepts(port)) || !(await becomePrimary(port, replicaSetName))) return false;
       writeJson(versionFile, { series });

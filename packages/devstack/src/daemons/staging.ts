@@ -74,7 +74,6 @@ export const prepareStaging = async (
       cwd: folder,
       log: join(place.dir, 'log', 'staging.log'),
       graceMs: 15_000,
-      readyWithinMs: 120_000,
       ready: () => run(join(dirname(postgres), 'pg_isready'), probe, { env }).then(() => true),
     },
   };

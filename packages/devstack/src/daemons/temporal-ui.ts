@@ -23,7 +23,6 @@ export const temporalUiSpec = (place: Place, ports: Ports, intakeUrl: string): C
   cwd: place.dir,
   log: join(place.dir, 'log', 'temporal-ui.log'),
   graceMs: 3_000,
-  readyWithinMs: 60_000,
   ready: async () => {
     const settings = `http://127.0.0.1:${ports.temporalUi}/api/v1/settings`;
     return (await fetch(settings, { signal: AbortSignal.timeout(2_000) })).ok;

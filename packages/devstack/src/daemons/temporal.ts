@@ -59,7 +59,6 @@ export const temporalSpec = (
   cwd: place.dir,
   log: join(place.dir, 'log', 'temporal.log'),
   graceMs: 8_000,
-  readyWithinMs: 60_000,
   ready: async () => {
     const url = `http://127.0.0.1:${ports.temporalHttp}/api/v1/namespaces/default`;
     return (await fetch(url, { signal: AbortSignal.timeout(2_000) })).ok;

@@ -12,6 +12,8 @@ export class StartFailure extends Error {
   }
 }
 
+/** Long, because a busy machine starts slowly. A process that exits is reported without this wait. */
+export const startLimitMs = 300_000;
 const tooManyDeaths = 3;
 /** A service exits with this code when it is misconfigured, so starting it again would not help. */
 const misconfigured = 2;
@@ -27,7 +29,7 @@ const refusalOf = (name: string, log: string): StartFailure => {
 
 /** Waits until the child serves; fails when it keeps dying or takes longer than its spec allows. */
 export const awaitReady = async (child: Supervised, signal: AbortSignal): Promise<void> => {
-  const { name, log, readyWithinMs, ready } = child.spec;
+  const { name, log, readyWithinMs = startLimitMs, ready } = child.spec;
   const until = Date.now() + readyWithinMs;
   for (;;) {
     signal.throwIfAborted();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compacted } from './shared.ts';
 
-const spec = (name, env = {}) => ({ name, args: [`${name}.ts`], env, readyWithinMs: 1 });
+const spec = (name, env = {}) => ({ name, args: [`${name}.ts`], env });
 const layout = (env) =>
   compacted(
     ['intake', 'notification', 'reporting', 'console', 'worker'].map((name) => spec(name, env)),

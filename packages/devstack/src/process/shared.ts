@@ -26,7 +26,6 @@ const shareProcess = (host: ChildSpec, guests: ChildSpec[]): ChildSpec => {
       entryPoint('packages/devstack/src/process/shared-main.ts'),
       ...all.map((spec) => JSON.stringify(programOf(spec))),
     ],
-    readyWithinMs: all.reduce((sum, spec) => sum + spec.readyWithinMs, 0),
     // They start in order, so asking the last one first leaves the others undisturbed until then.
     ready: async () => {
       for (const spec of all.toReversed()) if (!(await spec.ready())) return false;

@@ -29,8 +29,8 @@ export type ChildSpec = {
   graceMs: number;
   /** True once it serves. */
   ready: () => Promise<boolean>;
-  /** How long the first start may take until `ready`, in ms. */
-  readyWithinMs: number;
+  /** How long the first start may take until `ready`, in ms. Default: `startLimitMs`. */
+  readyWithinMs?: number;
 };
 
 export type Supervised = {

@@ -1,6 +1,7 @@
 /** Node processes that run and stop together. Restarting them is left to the service manager. */
 import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { startLimitMs } from '@perennial/devstack/process/await-ready';
 
 export type Member = {
   name: string;
@@ -12,7 +13,7 @@ export type Member = {
 };
 
 /** `graceMs` is longer than the 11 s that a service gives its open requests. */
-const defaults = { readyWithinMs: 90_000, graceMs: 15_000 };
+const defaults = { readyWithinMs: startLimitMs, graceMs: 15_000 };
 const signals = ['SIGTERM', 'SIGINT', 'SIGHUP'] as const;
 
 /** Returns 0 after a clean stop by signal, and 1 when a member ended, never became ready or did not stop cleanly. */
